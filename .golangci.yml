@@ -108,10 +108,6 @@ linters:
         text: exported method \w+\.Kind
       - path: (^|/)storetest/
         linters: [gocyclo]
-      # A test fake: its methods only mirror the feature services, and the names of its samples describe them.
-      - path: ui/uitest/screentest/
-        linters: [revive]
-        text: should have comment
 
 formatters:
   enable: [gofmt, goimports]

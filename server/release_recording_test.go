@@ -228,6 +228,32 @@ func (r recording) replay(t *testing.T, room *servertest.Room) {
 	}
 }
 
+// sentMessages returns the WebSocket messages of the client, beginning with its hello.
+func (r recording) sentMessages(t *testing.T) (out []protocol.Message) {
+	for _, e := range r.Exchanges {
+		if e.Request == "" {
+			var m protocol.Message
+			noError(t, json.Unmarshal(e.Sent, &m))
+			out = append(out, m)
+		}
+	}
+
+	return out
+}
+
+func (r recording) protocolVersion(t *testing.T) int { return r.sentMessages(t)[0].Version }
+
+// checkCommandsAreKnown decodes the client's commands, which it may send after its update.
+func (r recording) checkCommandsAreKnown(t *testing.T) {
+	for _, m := range r.sentMessages(t)[1:] {
+		_, meetingErr := meeting.DecodeCommand(m.Body)
+		_, taskErr := task.DecodeCommand(m.Body)
+		if meetingErr != nil && taskErr != nil {
+			t.Errorf("%s: %v", m.Body, meetingErr)
+		}
+	}
+}
+
 // checkClientReadsIt decodes the server's messages as a client does. No field or event may be unknown.
 func (r recording) checkClientReadsIt(t *testing.T) {
 	var state meeting.State

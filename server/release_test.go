@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"phonghop/server/servertest"
+	"phonghop/shared/protocol"
 )
 
 var releaseToRecord = flag.String("record-release", "", "write the fixtures of this version to testdata/releases")
@@ -25,7 +26,9 @@ const (
 	releaseRecording = "recording.json"
 )
 
-// The data folder and the backup of every release must still open and verify, and must answer that release's client as they did then.
+// The data folder and the backup of every release must still open and verify. While the protocol's version is the same, the
+// server must also answer that release's client as it did then. Afterwards it must still know the commands that the client may have
+// queued.
 func TestReleasesStillWork(t *testing.T) {
 	if *releaseToRecord != "" {
 		recordRelease(t, filepath.Join("testdata", "releases", *releaseToRecord))
@@ -53,11 +56,14 @@ func TestReleasesStillWork(t *testing.T) {
 					t.Errorf("the start did not rebuild the lists: %s", out)
 				}
 
-				recorded.replay(t, servertest.OpenSQLite(t, open(t, release), recorded.At))
+				if recorded.protocolVersion(t) == protocol.Version {
+					recorded.replay(t, servertest.OpenSQLite(t, open(t, release), recorded.At))
+				}
 			})
 		}
 
 		t.Run(filepath.Base(release)+"/client", recorded.checkClientReadsIt)
+		t.Run(filepath.Base(release)+"/commands", recorded.checkCommandsAreKnown)
 	}
 }
 

@@ -106,7 +106,7 @@ var importRules = []importRule{
 	},
 	{
 		reason:    "the client's logic does not depend on its screens",
-		packages:  "client/internal/core " + featureFolder,
+		packages:  "client/internal/core client/internal/route " + featureFolder,
 		scope:     transitive,
 		forbidden: "fyne.io " + uiFolder,
 	},
@@ -117,11 +117,24 @@ var importRules = []importRule{
 		forbidden: featureFolder,
 	},
 	{
-		reason:    "screens are independent; declare an interface or a callback, and connect it in package app",
-		packages:  uiFolder + " " + featureFolder,
+		reason:    "package app starts the screens; open one by its route",
+		packages:  uiFolder,
 		exempt:    uiFolder + "/app",
 		scope:     direct,
-		forbidden: featureFolder + "/controller " + uiFolder + "/app " + uiFolder + "/*/*screen",
+		forbidden: uiFolder + "/app",
+	},
+	{
+		reason:    "the shell and the shared parts know no screen",
+		packages:  uiFolder + "/shell " + uiFolder + "/display " + uiFolder + "/filepicker",
+		scope:     transitive,
+		forbidden: uiFolder + "/*/*screen",
+	},
+	{
+		reason:    "the controller creates the features",
+		packages:  featureFolder + " client/internal/route",
+		exempt:    featureFolder + "/controller",
+		scope:     direct,
+		forbidden: featureFolder + "/controller",
 	},
 	{
 		reason:    "the kit knows nothing about meetings",

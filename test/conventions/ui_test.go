@@ -2,19 +2,15 @@ package conventions
 
 import (
 	"bytes"
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 )
 
-// maxUIInterfaceMethods includes the methods of embedded interfaces from UI packages.
-const maxUIInterfaceMethods = 20
 
 // uiSources returns the non-test files of all UI packages, for all platforms, keyed by folder.
 func uiSources(t *testing.T) map[string][][]byte {
@@ -37,7 +33,7 @@ func uiSources(t *testing.T) map[string][][]byte {
 
 // The order of layers holds only if nothing goes around package layer.
 func TestOnlyPackageLayerUsesOverlays(t *testing.T) {
-	allowed := []string{"layer", "uitest", "apptest", "screentest", "desktest"}
+	allowed := []string{"layer", "uitest", "apptest"}
 	for dir, files := range uiSources(t) {
 		if slices.Contains(allowed, path.Base(dir)) {
 			continue
@@ -50,49 +46,14 @@ func TestOnlyPackageLayerUsesOverlays(t *testing.T) {
 	}
 }
 
-func TestUIInterfacesAreSmall(t *testing.T) {
-	interfaces := map[string]*ast.InterfaceType{} // keyed by "package.Name"
+// A list of some values beside a page's drawing code forgets one sooner or later.
+func TestModelsAreNotLists(t *testing.T) {
+	otherUses := regexp.MustCompile(`NonTextControlValues = func\(\) any \{\s*return \[\]any|(New|append)\(\[\]any`)
 	for dir, files := range uiSources(t) {
 		for _, data := range files {
-			file, err := parser.ParseFile(token.NewFileSet(), dir, data, parser.SkipObjectResolution)
-			if err != nil {
-				t.Fatal(err)
-			}
-
-			for n := range ast.Preorder(file) {
-				if spec, ok := n.(*ast.TypeSpec); ok {
-					if i, ok := spec.Type.(*ast.InterfaceType); ok {
-						interfaces[path.Base(dir)+"."+spec.Name.Name] = i
-					}
-				}
+			if bytes.Contains(otherUses.ReplaceAll(data, nil), []byte("[]any{")) {
+				t.Errorf("%s has a []any; make the model a struct from which the page is drawn", dir)
 			}
 		}
 	}
-
-	for name := range interfaces {
-		if n := countMethods(interfaces, name); n > maxUIInterfaceMethods {
-			t.Errorf("%s has %d methods, want at most %d", name, n, maxUIInterfaceMethods)
-		}
-	}
-}
-
-// countMethods counts the methods of the named interface. An embedded interface from outside the UI counts as one.
-func countMethods(interfaces map[string]*ast.InterfaceType, name string) (n int) {
-	if interfaces[name] == nil {
-		return 1
-	}
-
-	pkg, _, _ := strings.Cut(name, ".")
-	for _, m := range interfaces[name].Methods.List {
-		switch embedded := m.Type.(type) {
-		case *ast.Ident:
-			n += countMethods(interfaces, pkg+"."+embedded.Name)
-		case *ast.SelectorExpr:
-			n += countMethods(interfaces, embedded.X.(*ast.Ident).Name+"."+embedded.Sel.Name)
-		default:
-			n++
-		}
-	}
-
-	return n
 }

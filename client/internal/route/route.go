@@ -1,8 +1,11 @@
 package route
 
 import (
+	"strings"
+
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/feature/office/library"
 	"phonghop/client/internal/feature/official/signing"
 	"phonghop/shared/domain/ink"
@@ -21,9 +24,12 @@ type Settings struct{}
 type Help struct{}
 
 // Meeting is the page of a meeting, a poll or a shelf. Item, if set, selects an agenda item or a folder.
+//
+// Tab, if set, is the name of a tab of a meeting's page. With Item or Tab, a page that is already open comes back to the top.
 type Meeting struct {
 	ID   string
 	Item meeting.ItemID
+	Tab  string
 }
 
 // InvitationReply is the user's reply to the invitation to a meeting.
@@ -47,6 +53,14 @@ type Document struct {
 // DocumentInAgenda is like Document, with the meeting's page below the reader. If the user has no such document, it is the
 // item, or else the meeting.
 type DocumentInAgenda struct {
+	Meeting  string
+	Item     meeting.ItemID
+	Document meeting.DocumentID
+}
+
+// ItemDocument is the reader at the first page of a document. Without a Document, it is the presented page if that is in the item's
+// only document, or else the item.
+type ItemDocument struct {
 	Meeting  string
 	Item     meeting.ItemID
 	Document meeting.DocumentID
@@ -164,22 +178,51 @@ type TaskOrigin struct {
 }
 
 // Poll is the page of a poll for written opinions, or its editor if it is the user's draft.
-type Poll struct{ ID string }
+type Poll struct {
+	ID string
+	// IsSubmitted skips the editor, for a poll that the meeting list may still have as a draft.
+	IsSubmitted bool
+}
 
 // LibraryCopy is the choice of the library folder that receives a copy of Source.
 type LibraryCopy struct{ Source library.Source }
 
+// DeskRoute is a route that only the program with the desk can open. A member's browser loads that program at the route's address.
+type DeskRoute interface {
+	Route
+	Address() string
+}
+
 // NewMeeting is the form for a new meeting. With IsCopy, the user first chooses an earlier meeting.
 type NewMeeting struct{ IsCopy bool }
+
+// Address implements DeskRoute.
+func (r NewMeeting) Address() string {
+	if r.IsCopy {
+		return "/meetings/copy"
+	}
+	return "/meetings/new"
+}
 
 // PollEditor is the editor of a poll, or of a new one if ID is "".
 type PollEditor struct{ ID string }
 
+// Address implements DeskRoute.
+func (r PollEditor) Address() string {
+	return "/console/poll/meeting/" + consultations.ConsolePrefix + r.ID
+}
+
 // Administration is a section of the administration, or the user's first one if Section is "".
 type Administration struct{ Section string }
 
+// Address implements DeskRoute.
+func (r Administration) Address() string { return strings.TrimSuffix("/admin/"+r.Section, "/") }
+
 // Statistics is the statistics. The Section "export" is the requests for a copy of the office's content.
 type Statistics struct{ Section string }
+
+// Address implements DeskRoute.
+func (r Statistics) Address() string { return strings.TrimSuffix("/statistics/"+r.Section, "/") }
 
 func (Settings) isRoute()               {}
 func (Help) isRoute()                   {}
@@ -190,6 +233,7 @@ func (OfficeExport) isRoute()           {}
 func (Reader) isRoute()                 {}
 func (Document) isRoute()               {}
 func (DocumentInAgenda) isRoute()       {}
+func (ItemDocument) isRoute()           {}
 func (PresentedPage) isRoute()          {}
 func (File) isRoute()                   {}
 func (DocumentSearch) isRoute()         {}

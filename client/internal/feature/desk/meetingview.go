@@ -276,31 +276,13 @@ func (c meetingContext) hasDelegates() bool {
 
 // MeetingFormOf returns the editable fields of a meeting's description.
 func MeetingFormOf(d meeting.Description) MeetingForm {
-	return MeetingForm{
-		Title:         d.Title,
-		Kind:          d.Kind,
-		Place:         d.Place,
-		Starts:        d.Starts,
-		Ends:          d.Ends,
-		FormOfAddress: d.Address,
-		Body:          d.Body,
-		HostUnit:      d.HostUnit,
-	}
+	d.Purpose = ""
+	d.Hall = ""
+	return MeetingForm(d)
 }
 
 // Description is the inverse of MeetingFormOf.
-func (f MeetingForm) Description() meeting.Description {
-	return meeting.Description{
-		Title:    f.Title,
-		Kind:     f.Kind,
-		Place:    f.Place,
-		Starts:   f.Starts,
-		Ends:     f.Ends,
-		Address:  f.FormOfAddress,
-		Body:     f.Body,
-		HostUnit: f.HostUnit,
-	}
-}
+func (f MeetingForm) Description() meeting.Description { return meeting.Description(f) }
 
 func (f ItemForm) details() meeting.ItemDetails {
 	return meeting.ItemDetails{Title: f.Title, Unit: f.Unit, Reporter: f.Reporter}

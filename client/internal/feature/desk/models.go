@@ -82,17 +82,8 @@ type DraftDeletion struct {
 	At                time.Time
 }
 
-// MeetingForm holds the editable fields of a meeting.
-type MeetingForm struct {
-	Title         string
-	Kind          string
-	Place         string
-	Starts        time.Time
-	Ends          time.Time
-	FormOfAddress meeting.FormOfAddress
-	Body          org.BodyID
-	HostUnit      org.UnitID
-}
+// MeetingForm holds the editable fields of a meeting. Purpose is not one of them, and Hall follows from Place; both are empty.
+type MeetingForm meeting.Description
 
 // ItemForm holds the editable fields of an agenda item.
 type ItemForm struct {

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/home/homescreen"
 	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/reader/readerscreen"
@@ -36,12 +37,10 @@ import (
 //
 // Without a version it means the newest one. An address holds only IDs and grants no access.
 
-// newMeetingAddresses open the form for a new meeting (false) or for a copy (true).
-var newMeetingAddresses = map[bool]string{false: "/meetings/new", true: "/meetings/copy"}
-
 type (
-	pollView interface{ ConsultationID() string }
-	taskView interface{ TaskID() task.ID }
+	pollView           interface{ ConsultationID() string }
+	administrationView interface{ Section() string }
+	taskView           interface{ TaskID() task.ID }
 )
 
 // Address implements shell.Router.
@@ -54,10 +53,8 @@ func (a *App) Address() (address string) {
 		switch v := v.(type) {
 		case pollView:
 			address = "/opinions/" + v.ConsultationID()
-		case *shell.ConsoleView:
-			if c, ok := v.Console.(interface{ Section() string }); ok {
-				address = "/admin/" + c.Section()
-			}
+		case administrationView:
+			address = route.Administration{Section: v.Section()}.Address()
 		case taskView:
 			address = "/tasks/" + string(v.TaskID())
 		case *agendascreen.Page:
@@ -67,7 +64,7 @@ func (a *App) Address() (address string) {
 			}
 		case *readerscreen.Page:
 			if !a.Consultations.IsConsultation(v.MeetingID()) { // it has no agenda to open
-				address = formatAddress(v.MeetingID(), a.reader.View(v.MeetingID()))
+				address = formatAddress(v.MeetingID(), a.Reader.View(v.MeetingID()))
 			}
 		}
 	}
@@ -143,14 +140,10 @@ func (a *App) openRequestedAddress() {
 func (a *App) openAddress(address string) {
 	console, meetingID, at := parseAddress(address)
 	place, id := parsePlace(address, meetingID)
-	isLoading := !a.agenda.Meetings().Loaded && len(a.Shell.Views()) == 1 // the user's roles are not known yet
+	isLoading := !a.Agenda.Meetings().Loaded && len(a.Shell.Views()) == 1 // the user's roles are not known yet
 	awaitsRoles := isLoading && place == shell.PlaceMeetings && id != ""
 
-	a.requestedSection = id
-	isOpen := !awaitsRoles && a.Shell.OpenPlace(place)
-	a.requestedSection = ""
-
-	if !isOpen {
+	if awaitsRoles || !a.Shell.EnterPlace(place, a.sectionOpener(place, id)) {
 		if isLoading {
 			a.pendingAddress = address
 		}
@@ -161,26 +154,40 @@ func (a *App) openAddress(address string) {
 	a.routeToRestore = nil
 	a.skipAutoOpen = true
 
+	isPollEditor := console == "poll" && a.Shell.HasDesk()
 	switch {
 	case id == "": // the address names only the place
-	case place == shell.PlaceMeetings && a.Shell.Options.Consoles.NewMeeting != nil && a.agenda.Meetings().CanDraft():
-		a.Home.OpenNewMeeting(address == newMeetingAddresses[true])
+	case place == shell.PlaceMeetings && a.Shell.HasDesk() && a.Agenda.Meetings().CanDraft():
+		a.Shell.Go(route.NewMeeting{IsCopy: address == route.NewMeeting{IsCopy: true}.Address()})
+	case place == shell.PlaceOpinions && isPollEditor: // it is opened below
 	case place == shell.PlaceOpinions:
-		a.Consultations.Open(id)
+		a.Shell.Go(route.Poll{ID: id})
 	case place == shell.PlaceTasks:
-		a.Tasks.OpenTask(task.ID(id))
+		a.Shell.Go(route.Task{ID: task.ID(id)})
 	case meetingID != "":
-		a.openMeetingOrShelf(meetingID)
+		a.Shell.Go(route.Meeting{ID: meetingID})
 		a.showTabOf(address)
 	}
 
 	switch {
-	case console == "poll" && a.Shell.Options.Consoles.Poll != nil:
-		a.Consultations.Edit(id)
+	case isPollEditor:
+		a.Shell.Go(route.PollEditor{ID: id})
 	case console == "reports" && meetingID != "":
-		a.Official.Open(meetingID)
+		a.Shell.Go(route.OfficialDocuments{Meeting: meetingID})
 	case at.Item != "":
 		a.pendingSearchHit = &selectedSearchHit{meetingID: meetingID, hit: at, deadline: time.Now().Add(searchHitLoadTimeout)}
+	}
+}
+
+// sectionOpener returns the function that opens a section of a place, or nil if the place has no sections.
+func (a *App) sectionOpener(place shell.PlaceID, section string) func() {
+	switch place {
+	case shell.PlaceAdministration:
+		return func() { a.Shell.Go(route.Administration{Section: section}) }
+	case shell.PlaceStatistics:
+		return func() { a.Shell.Go(route.Statistics{Section: section}) }
+	default:
+		return nil
 	}
 }
 

@@ -1,8 +1,8 @@
 package app
 
 import (
-	"phonghop/client/internal/feature/office/library"
-	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/office/libraryscreen"
 	"phonghop/client/internal/ui/shell"
@@ -11,38 +11,23 @@ import (
 
 // Search hits, notes and addresses may name a library shelf or a poll wherever they name a meeting.
 
-func (a *App) openLibrary() { a.Library.Open(meeting.SharedShelfID) }
+var _ = shell.Handle(openMeetingOrShelf)
 
-func (a *App) openMeetingOrShelf(id string) {
-	if meeting.IsShelfID(id) {
-		a.Library.Open(id)
-		return
+func openMeetingOrShelf(env shell.Env, to route.Meeting) {
+	switch {
+	case meeting.IsShelfID(to.ID) && to.Item != "":
+		libraryscreen.OpenFolder(env, to.ID, to.Item)
+	case meeting.IsShelfID(to.ID):
+		libraryscreen.Open(env, to.ID)
+	case env.Consultations.IsConsultation(to.ID):
+		env.Shell.Go(route.Poll{ID: to.ID})
+	default:
+		agendascreen.Open(env, to)
 	}
-
-	if a.Consultations.IsConsultation(id) {
-		a.Consultations.Open(id)
-		return
-	}
-
-	a.Agenda.Open(id)
-}
-
-func (a *App) openItemOrFolder(id string, item meeting.ItemID) {
-	if meeting.IsShelfID(id) {
-		a.Library.OpenFolder(id, item)
-		return
-	}
-
-	if a.Consultations.IsConsultation(id) {
-		a.Consultations.Open(id)
-		return
-	}
-
-	a.Agenda.OpenItem(id, item)
 }
 
 // meetingOrShelfOf returns the ID that a view from openMeetingOrShelf shows, or "" for any other view.
-func meetingOrShelfOf(v shell.View) string {
+func meetingOrShelfOf(v pane.View) string {
 	switch v := v.(type) {
 	case *agendascreen.Page:
 		return v.MeetingID
@@ -53,8 +38,4 @@ func meetingOrShelfOf(v shell.View) string {
 	}
 
 	return ""
-}
-
-func (a *App) addToLibrary(t officialdocs.Target) {
-	a.Library.OpenCopy(library.Source{Place: library.Place{MeetingID: t.Meeting}, OfficialHash: t.Hash})
 }

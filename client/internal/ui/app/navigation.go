@@ -6,19 +6,17 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/feature/office/tasks"
-	"phonghop/client/internal/feature/official/officialdocs"
-	"phonghop/client/internal/feature/official/signing"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/home/homescreen"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -37,7 +35,7 @@ func (a *App) autoOpenMeeting() {
 
 	if id := a.meetingIDToAutoOpen(); id != "" && id != a.autoOpenedMeetingID {
 		a.autoOpenedMeetingID = id
-		a.Agenda.Open(id)
+		a.Shell.Go(route.Meeting{ID: id})
 	}
 }
 
@@ -53,7 +51,7 @@ func (a *App) skipAutoOpenIfAttending() {
 		if !ok || page.MeetingID == a.autoOpenedMeetingID {
 			continue
 		}
-		if agenda.IsSittingInProgress(a.agenda.ListedMeeting(page.MeetingID).Phase) {
+		if agenda.IsSittingInProgress(a.Agenda.ListedMeeting(page.MeetingID).Phase) {
 			a.skipAutoOpen = true
 			return
 		}
@@ -70,7 +68,7 @@ func (a *App) openOfficialTabAfterClosing() {
 		return
 	}
 
-	m := a.agenda.ListedMeeting(page.MeetingID)
+	m := a.Agenda.ListedMeeting(page.MeetingID)
 	if !slices.Contains(m.Roles, meeting.Secretary) {
 		return
 	}
@@ -85,15 +83,15 @@ func (a *App) openOfficialTabAfterClosing() {
 	}
 
 	top := a.Shell.TopView()
-	isOnMeetingPage := top == shell.View(page)
-	if !isOnMeetingPage && !isConsoleOf(top, page.MeetingID) {
+	isOnMeetingPage := top == pane.View(page)
+	if !isOnMeetingPage && !readerscreen.IsConsoleOf(top, page.MeetingID) {
 		return // servedMeetingID stays set, so a later call tries again
 	}
 
 	a.servedMeetingID = ""
 	isAtNotesOrForm := isOnMeetingPage && (page.Tab() == agendascreen.TabProceedings || a.Shell.Host.Stack.Depth() != 0)
 	if !isAtNotesOrForm {
-		a.Official.Open(page.MeetingID)
+		a.Shell.Go(route.OfficialDocuments{Meeting: page.MeetingID})
 	}
 }
 
@@ -107,51 +105,28 @@ func (a *App) topMeetingPage() *agendascreen.Page {
 	return nil
 }
 
-// meetingPage returns the topmost page of a meeting, or nil.
-func (a *App) meetingPage(meetingID string) *agendascreen.Page {
-	for _, v := range slices.Backward(a.Shell.Views()) {
-		if page, ok := v.(*agendascreen.Page); ok && page.MeetingID == meetingID {
-			return page
+// autoOpenChairConsole takes the user who runs the sitting from the automatically opened meeting to its console, once the
+// meeting has loaded.
+func (a *App) autoOpenChairConsole() {
+	id := a.autoOpenedMeetingID
+	if id == "" || id == a.consoleCheckedFor || a.routeToRestore != nil {
+		return
+	}
+
+	if meetingOrShelfOf(a.Shell.TopView()) == id {
+		if a.Agenda.WaitingForChair().Meeting == id {
+			a.Shell.Go(route.ChairConsole{Meeting: id})
+		} else if m := a.Agenda.Meeting(id); !m.Exists || m.Phase != a.Agenda.ListedMeeting(id).Phase {
+			return
 		}
 	}
-	return nil
-}
 
-// openDocumentsTab returns to the page of a meeting if it is open, and otherwise opens it.
-func (a *App) openDocumentsTab(meetingID string) {
-	if a.meetingPage(meetingID) == nil {
-		a.Agenda.Open(meetingID)
-	}
-
-	page := a.meetingPage(meetingID)
-	for a.Shell.TopView() != shell.View(page) {
-		a.Shell.Pop()
-	}
-
-	a.Shell.Host.Stack.Clear()
-	page.ShowTab(agendascreen.TabDocuments)
-}
-
-// hasDocumentsTab reports whether the meeting's page gives the user the secretary's tabs. The meeting need not be loaded.
-func (a *App) hasDocumentsTab(meetingID string) bool {
-	if a.Agenda.NewDesk == nil || a.Consultations.IsConsultation(meetingID) {
-		return false
-	}
-	return a.agenda.Meeting(meetingID).IsSecretary || slices.Contains(a.agenda.ListedMeeting(meetingID).Roles, meeting.Secretary)
-}
-
-func (a *App) openSignDialog(t officialdocs.Target, role official.SignerRole, title string, onPaper func()) {
-	doc := signing.Document{
-		MeetingID:     t.Meeting,
-		Ref:           t.Ref,
-		SigningTarget: protocol.SigningTarget{Version: t.Version, Hash: t.Hash, Role: role},
-	}
-	a.Signing.Open(doc, title, onPaper)
+	a.consoleCheckedFor = id
 }
 
 // findItem returns an agenda item as the user sees it, or the zero value if there is none.
-func (a *App) findItem(meetingID string, item meeting.ItemID) agenda.ItemRow {
-	for _, i := range a.agenda.Meeting(meetingID).Items {
+func findItem(env shell.Env, meetingID string, item meeting.ItemID) agenda.ItemRow {
+	for _, i := range env.Agenda.Meeting(meetingID).Items {
 		if i.ID == item {
 			return i
 		}
@@ -159,38 +134,76 @@ func (a *App) findItem(meetingID string, item meeting.ItemID) agenda.ItemRow {
 	return agenda.ItemRow{}
 }
 
-// openDocumentOrItem opens the agenda, and on top of it the document, or else the item. Both may be empty.
-func (a *App) openDocumentOrItem(meetingID string, item meeting.ItemID, doc meeting.DocumentID) {
-	a.Agenda.Open(meetingID)
+// These routes open the screens of more than one package.
+var (
+	_ = shell.Handle(openDocumentInAgenda)
+	_ = shell.Handle(openItemDocument)
+	_ = shell.Handle(openTaskOrigin)
+	_ = shell.Handle(openSearchResults)
+	_ = shell.Handle(openSearchHit)
+)
 
-	row := a.findItem(meetingID, item)
-	at := slices.IndexFunc(row.Documents, func(d agenda.DocumentRow) bool { return d.ID == doc })
+func openDocumentInAgenda(env shell.Env, to route.DocumentInAgenda) {
+	agendascreen.Open(env, route.Meeting{ID: to.Meeting})
+
+	row := findItem(env, to.Meeting, to.Item)
+	at := slices.IndexFunc(row.Documents, func(d agenda.DocumentRow) bool { return d.ID == to.Document })
 	if at < 0 {
 		if row.CanReadDocuments {
-			a.Agenda.OpenItem(meetingID, item)
+			agendascreen.Open(env, route.Meeting{ID: to.Meeting, Item: to.Item})
 		}
 		return
 	}
 
-	if !a.Shell.IsCompact() { // on a phone, the item would be one more step back
-		a.Agenda.OpenItem(meetingID, item)
+	if !env.Shell.IsCompact() { // on a phone, the item would be one more step back
+		agendascreen.Open(env, route.Meeting{ID: to.Meeting, Item: to.Item})
 	}
-	a.Reader.OpenDocument(meetingID, row.Documents[at])
+	env.Shell.Go(route.Document{Meeting: to.Meeting, Row: row.Documents[at]})
 }
 
-// openTaskOrigin opens the conclusion or the meeting from which a task originated.
-func (a *App) openTaskOrigin(o tasks.Origin) {
-	a.Agenda.Open(o.Meeting)
-	if i := a.findItem(o.Meeting, o.Item); i.CanReadDocuments && i.Conclusion.Revision > 0 {
-		a.Minutes.OpenConclusion(o.Meeting, o.Item)
+func openItemDocument(env shell.Env, to route.ItemDocument) {
+	env.Device.OpenMeeting(to.Meeting)
+	at := env.Agenda.Meeting(to.Meeting).Presenting.Position
+	switch {
+	case to.Document != "":
+		if err := env.Reader.OpenDocument(to.Meeting, to.Item, to.Document, 0, 1); err != nil {
+			env.Shell.ShowCommandResult(err)
+			return
+		}
+		env.Shell.Go(route.Reader{Meeting: to.Meeting})
+	case at.Item == to.Item && !at.IsZero() && len(findItem(env, to.Meeting, to.Item).Documents) < 2:
+		env.Shell.Go(route.PresentedPage{Meeting: to.Meeting})
+	default:
+		agendascreen.Open(env, route.Meeting{ID: to.Meeting, Item: to.Item})
 	}
 }
 
-// openAllSearchHits opens the agenda and then the list of all hits for a phrase in the meeting's documents.
-func (a *App) openAllSearchHits(meetingID, phrase string) {
-	a.openMeetingOrShelf(meetingID)
-	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase
-	a.Reader.OpenSearchResults(meetingID)
+func openTaskOrigin(env shell.Env, to route.TaskOrigin) {
+	agendascreen.Open(env, route.Meeting{ID: to.Meeting})
+	if i := findItem(env, to.Meeting, to.Item); i.CanReadDocuments && i.Conclusion.Revision > 0 {
+		env.Shell.Go(route.Conclusion(to))
+	}
+}
+
+func openSearchResults(env shell.Env, to route.SearchResults) {
+	env.Shell.Go(route.Meeting{ID: to.Meeting})
+	_ = env.Reader.Search(to.Meeting, reader.SearchScope{}, to.Phrase) // cannot fail: the search across meetings has accepted this phrase
+	readerscreen.OpenSearchResults(env, to.Meeting)
+}
+
+// openDocumentPageOfVote opens the document page that a vote refers to.
+func (a *App) openDocumentPageOfVote(v votes.BallotView) {
+	at := v.SubjectPage.Place
+	if err := a.Reader.OpenDocument(v.Meeting, v.SubjectPage.Item, at.Document, at.Version, max(at.Page, 1)); err != nil {
+		a.Shell.ShowCommandResult(err)
+		return
+	}
+
+	if r, ok := a.Shell.TopView().(*readerscreen.Page); !ok || r.MeetingID() != v.Meeting {
+		a.Shell.Go(route.Reader{Meeting: v.Meeting})
+	}
+
+	a.Shell.Update()
 }
 
 // searchHitLoadTimeout is how long to wait for the data of a selected search hit.
@@ -203,32 +216,13 @@ type selectedSearchHit struct {
 	deadline  time.Time // zero while the device is not connected
 }
 
-// openSearchHit opens the agenda and then the search hit on top of it, with the phrase highlighted.
-func (a *App) openSearchHit(meetingID string, hit protocol.MeetingHit, phrase string) {
-	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase
-	a.openPage(meetingID, hit)
-}
+func openSearchHit(env shell.Env, to route.SearchHit) {
+	_ = env.Reader.Search(to.Meeting, reader.SearchScope{}, to.Phrase) // cannot fail: the search across meetings has accepted this phrase
 
-// openPage opens the agenda or the shelf, and then the page or item on top of it.
-func (a *App) openPage(meetingID string, at protocol.MeetingHit) {
-	a.pendingSearchHit = &selectedSearchHit{meetingID: meetingID, hit: at, deadline: time.Now().Add(searchHitLoadTimeout)}
-	a.openMeetingOrShelf(meetingID)
+	a := shell.State[App](env.Shell)
+	a.pendingSearchHit = &selectedSearchHit{meetingID: to.Meeting, hit: to.Hit, deadline: time.Now().Add(searchHitLoadTimeout)}
+	env.Shell.Go(route.Meeting{ID: to.Meeting})
 	a.openPendingSearchHit()
-}
-
-// showInReader shows a box on a page, in the reader that is on top or else in a new one.
-func (a *App) showInReader(meetingID string, at agenda.Position, box ink.Box) {
-	if _, isOpen := a.Shell.TopView().(*readerscreen.Page); !isOpen {
-		if err := a.reader.OpenDocument(meetingID, at.Item, at.Place.Document, at.Place.Version, at.Place.Page); err != nil {
-			a.Shell.ShowCommandResult(err)
-			return
-		}
-		a.Reader.Open(meetingID)
-	}
-
-	if r, ok := a.Shell.TopView().(*readerscreen.Page); ok {
-		r.ShowArea(at, box)
-	}
 }
 
 // openPendingSearchHit opens the search result that the user selected, as soon as the result's data has loaded. It
@@ -246,27 +240,27 @@ func (a *App) openPendingSearchHit() {
 	hit := pending.hit
 	item := meeting.ItemID(hit.Item)
 	if hit.Document == "" {
-		if !a.findItem(pending.meetingID, item).CanReadDocuments {
+		if !findItem(a.Env, pending.meetingID, item).CanReadDocuments {
 			a.waitForSearchHit(pending)
 			return
 		}
 		a.pendingSearchHit = nil
-		a.openItemOrFolder(pending.meetingID, item)
+		a.Shell.Go(route.Meeting{ID: pending.meetingID, Item: item})
 		return
 	}
 
-	if err := a.reader.OpenDocument(pending.meetingID, item, meeting.DocumentID(hit.Document), hit.Version, hit.Page); err != nil {
+	if err := a.Reader.OpenDocument(pending.meetingID, item, meeting.DocumentID(hit.Document), hit.Version, hit.Page); err != nil {
 		a.waitForSearchHit(pending)
 		return
 	}
 	a.pendingSearchHit = nil
-	a.Reader.OpenAtHit(pending.meetingID)
+	readerscreen.OpenAtHit(a.Env, pending.meetingID)
 }
 
 // waitForSearchHit runs the timeout of a search hit whose data has not loaded, and drops the hit when the time is up.
 func (a *App) waitForSearchHit(pending *selectedSearchHit) {
 	switch {
-	case a.agenda.Meeting(pending.meetingID).Status.ConnState != session.ConnLive:
+	case a.Agenda.Meeting(pending.meetingID).Status.ConnState != session.ConnLive:
 		pending.deadline = time.Time{}
 	case pending.deadline.IsZero():
 		pending.deadline = time.Now().Add(searchHitLoadTimeout)
@@ -282,7 +276,7 @@ func (a *App) waitForSearchHit(pending *selectedSearchHit) {
 // meetingIDToAutoOpen returns the meeting to open automatically. A meeting whose QR code was scanned has priority, if
 // the user can access it.
 func (a *App) meetingIDToAutoOpen() string {
-	meetings := a.agenda.Meetings()
+	meetings := a.Agenda.Meetings()
 	scanned := a.Shell.Options.QRCodeTarget
 	if scanned.MeetingID == "" {
 		return meetings.AutoOpenID

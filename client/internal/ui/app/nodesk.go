@@ -3,11 +3,9 @@
 package app
 
 import (
-	"phonghop/client/internal/feature/controller"
-	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/shell"
 )
 
-func deskConsoles(*controller.Controller, filepicker.FileDialogs) shell.ConsoleConstructors {
-	return shell.ConsoleConstructors{}
-}
+// AdministrationSections implements shell.Router. The program for members has none.
+func (*App) AdministrationSections(agenda.MeetingsView) []shell.Section { return nil }

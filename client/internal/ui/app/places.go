@@ -5,6 +5,13 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/account/settingsscreen"
+	"phonghop/client/internal/ui/home/homescreen"
+	"phonghop/client/internal/ui/office/consultationscreen"
+	"phonghop/client/internal/ui/office/libraryscreen"
+	"phonghop/client/internal/ui/office/taskscreen"
+	"phonghop/client/internal/ui/official/officialscreen"
+	"phonghop/client/internal/ui/reader/notescreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -12,21 +19,22 @@ import (
 
 // Places implements shell.Router.
 func (a *App) Places() []shell.Place {
-	v := a.agenda.Meetings()
+	v := a.Agenda.Meetings()
+	with := func(open func(shell.Env)) func() { return func() { open(a.Env) } }
 	places := []shell.Place{
-		{ID: shell.PlaceHome, Icon: icons.House, LabelKey: "place.home", Count: len(a.Home.Inbox(v))},
-		{ID: shell.PlaceMeetings, Icon: icons.Calendar, LabelKey: "meetings.title", Open: a.Home.OpenMeetings},
+		{ID: shell.PlaceHome, Icon: icons.House, LabelKey: "place.home", Count: len(homescreen.Inbox(a.Env, v))},
+		{ID: shell.PlaceMeetings, Icon: icons.Calendar, LabelKey: "meetings.title", Open: with(homescreen.OpenMeetings)},
 		{
 			ID:       shell.PlaceOpinions,
 			Icon:     icons.MessageSquareText,
 			LabelKey: "place.opinions",
-			Open:     a.Consultations.OpenRegister,
+			Open:     with(consultationscreen.OpenRegister),
 		},
-		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents", Open: a.Official.OpenRegister},
-		{ID: shell.PlaceTasks, Icon: icons.ListChecks, LabelKey: "place.tasks", Open: a.Tasks.Open},
+		{ID: shell.PlaceDocuments, Icon: icons.FileText, LabelKey: "place.documents", Open: with(officialscreen.OpenRegister)},
+		{ID: shell.PlaceTasks, Icon: icons.ListChecks, LabelKey: "place.tasks", Open: with(taskscreen.OpenBoard)},
 		{ID: shell.PlaceLibrary, Icon: icons.Library, LabelKey: "library.title", Open: a.openLibrary},
-		{ID: shell.PlaceNotes, Icon: icons.NotebookPen, LabelKey: "place.notes", Open: a.Notes.OpenAll},
-		{ID: shell.PlaceSearch, Icon: icons.Search, LabelKey: "common.search", Open: a.Home.OpenSearch},
+		{ID: shell.PlaceNotes, Icon: icons.NotebookPen, LabelKey: "place.notes", Open: with(notescreen.OpenAll)},
+		{ID: shell.PlaceSearch, Icon: icons.Search, LabelKey: "common.search", Open: with(homescreen.OpenSearch)},
 	}
 	if v.Me.IsOutsider {
 		return slices.DeleteFunc(places, func(p shell.Place) bool {
@@ -42,28 +50,30 @@ func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 	hasFigures := v.Me.Has(roster.Leader) || v.Me.Has(roster.Secretary) || slices.ContainsFunc(v.Past, func(m agenda.MeetingRow) bool {
 		return m.IsInCurrentRoom() && (slices.Contains(m.Roles, meeting.Chair) || slices.Contains(m.Roles, meeting.Secretary))
 	})
-	if a.openStatistics != nil && hasFigures {
+	if hasFigures {
 		out = append(out, shell.Place{
 			ID:       shell.PlaceStatistics,
 			Icon:     icons.ChartColumn,
 			LabelKey: "stats.title",
-			Open:     func() { a.openStatistics(a.requestedSection) },
+			Open:     a.sectionOpener(shell.PlaceStatistics, ""),
 		})
 	}
 
 	seesAdministration := v.CanCreate || v.CanAdminister || v.AdministersUnit || v.Me.Has(roster.Auditor)
-	if a.openAdministration != nil && seesAdministration {
+	if seesAdministration {
 		out = append(out, shell.Place{
 			ID:       shell.PlaceAdministration,
 			Icon:     icons.Settings,
 			LabelKey: "admin.title",
 			HasAlert: v.Maintenance.NeedsAdministrator(),
-			Open:     func() { a.openAdministration(a.requestedSection) },
+			Open:     a.sectionOpener(shell.PlaceAdministration, ""),
 		})
 	}
 
 	return out
 }
 
+func (a *App) openLibrary() { libraryscreen.Open(a.Env, meeting.SharedShelfID) }
+
 // OpenAccountMenu implements shell.Router.
-func (a *App) OpenAccountMenu() { a.Settings.OpenAccountMenu() }
+func (a *App) OpenAccountMenu() { settingsscreen.OpenAccountMenu(a.Env) }

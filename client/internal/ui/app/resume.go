@@ -24,10 +24,10 @@ func (a *App) finishResuming() {
 		return
 	}
 
-	isOpening := a.routeToRestore != nil || a.pendingAddress != "" || a.pendingSearchHit != nil || !a.agenda.Meetings().Loaded
+	isOpening := a.routeToRestore != nil || a.pendingAddress != "" || a.pendingSearchHit != nil || !a.Agenda.Meetings().Loaded
 	if r, ok := a.Shell.TopView().(*readerscreen.Page); ok && !isOpening {
 		view := r.PageView()
-		if at, ok := tab.Load(); ok && at.Person == a.agenda.CurrentUser().ID && at.Viewport != a.restoredViewport && view.Pages() > 0 {
+		if at, ok := tab.Load(); ok && at.Person == a.Agenda.CurrentUser().ID && at.Viewport != a.restoredViewport && view.Pages() > 0 {
 			a.restoredViewport = at.Viewport // an HTML page can be scrolled until it is removed
 			view.RestoreViewport(at.Viewport)
 		}
@@ -54,7 +54,7 @@ func (a *App) isLoadingDocument(r *readerscreen.Page) bool {
 	if view.IsLoading() {
 		return true
 	}
-	return view.Pages() == 0 && a.reader.View(r.MeetingID()).DocumentHash != ""
+	return view.Pages() == 0 && a.Reader.View(r.MeetingID()).DocumentHash != ""
 }
 
 // pendingCheckIn returns the meeting for which the reader must go on asking the user to check in, or "". The start page leads to
@@ -64,7 +64,7 @@ func (a *App) pendingCheckIn() string {
 	if !ok || a.checkInMeetingID == "" || r.MeetingID() != a.checkInMeetingID {
 		return ""
 	}
-	if m := a.agenda.Meeting(a.checkInMeetingID); !m.CheckIn.NeedsCheckIn() && m.Phase != "" {
+	if m := a.Agenda.Meeting(a.checkInMeetingID); !m.CheckIn.NeedsCheckIn() && m.Phase != "" {
 		a.checkInMeetingID = ""
 	}
 	return a.checkInMeetingID
@@ -79,7 +79,7 @@ func (a *App) SaveScreen() {
 
 	a.saveRoute()
 	view, hash := a.storablePage()
-	if until, ok := a.device.MayStorePicture(hash); ok && hash != "" && !view.IsLoading() {
+	if until, ok := a.Device.MayStorePicture(hash); ok && hash != "" && !view.IsLoading() {
 		a.picturedHash = hash
 		view.Repaint()
 		a.Shell.Options.Tab.StorePicture(fyne.CurrentApp().Driver().AbsolutePositionForObject(view), view.Size(), until)
@@ -93,7 +93,7 @@ func (a *App) storablePage() (view *pageview.PageView, hash string) {
 	if !ok || a.Shell.IsBallotShown() || a.Shell.IsCovered() || a.Shell.Host.Stack.Depth() > 0 {
 		return nil, ""
 	}
-	if v := a.reader.View(r.MeetingID()); r.ShowsOnlyPage() && !v.ItemRow.Restricted && !v.Document.Handling.IsConfidential() {
+	if v := a.Reader.View(r.MeetingID()); r.ShowsOnlyPage() && !v.ItemRow.Restricted && !v.Document.Handling.IsConfidential() {
 		hash = v.DocumentHash
 	}
 	return r.PageView(), hash
@@ -104,7 +104,7 @@ func (a *App) deleteOutdatedPicture() {
 	if a.picturedHash == "" {
 		return
 	}
-	_, isAllowed := a.device.MayStorePicture(a.picturedHash)
+	_, isAllowed := a.Device.MayStorePicture(a.picturedHash)
 	if _, hash := a.storablePage(); hash != a.picturedHash || !isAllowed {
 		a.picturedHash = ""
 		a.Shell.Options.Tab.DeletePicture()

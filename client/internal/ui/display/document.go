@@ -7,9 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/pageview"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -22,26 +20,14 @@ type Section struct {
 	Draw func() []fyne.CanvasObject
 }
 
-// RequestToSpeakControls are the controls with which the user asks to speak in one meeting.
-type RequestToSpeakControls interface {
-	// IsSpeaking reports whether the user had the floor at the last call of Model.
-	IsSpeaking() bool
-	// Model loads and returns the state that the controls display. The other methods use the state from the last call
-	// of Model.
-	Model() any
-	// Button returns a button that asks to speak or shows the user's queue position. It returns nil if the user cannot ask.
-	Button() fyne.CanvasObject
-	// SpeakerName returns who has the floor, or "" if that is nobody or the user.
-	SpeakerName() string
-	// Action returns what Button does. Its Run is nil if the user cannot ask.
-	Action() widget.MenuItem
-	// Banner returns a banner that says it is the user's turn to speak, or nil at other times.
-	Banner() fyne.CanvasObject
+// LoadedDocument converts the result of reader.Service.Document or TaskDocument. While the document is loading, it returns a nil
+// interface and no error. If loading fails, it returns nil and the error.
+func LoadedDocument(d *reader.Document, err error) (Document, error) {
+	if d == nil {
+		return nil, err
+	}
+	return d, err
 }
-
-// DocumentLoader returns a version of a document. While the document is loading, it returns nil and no error. If
-// loading fails, it returns nil and the error.
-type DocumentLoader func(meetingID string, item meeting.ItemID, hash string) (d Document, err error)
 
 // SearchDebounceDelay is how long typing must pause before a search runs.
 const SearchDebounceDelay = 450 * time.Millisecond

@@ -17,7 +17,7 @@ type LoadRetry struct {
 	retryAt time.Time
 }
 
-// Load returns the document with a hash, or nil while it is loading or has failed. load behaves like a DocumentLoader. After a
+// Load returns the document with a hash, or nil while it is loading or has failed. load returns what LoadedDocument does. After a
 // failure it is not called for LoadRetryDelay, and then the screen is updated.
 func (l *LoadRetry) Load(hash string, load func(hash string) (Document, error)) Document {
 	if hash != l.hash {

@@ -50,9 +50,9 @@ func ConnectionChip(status agenda.Status) fyne.CanvasObject {
 	return nil
 }
 
-// ReadingStatusChips returns a status chip if the document has a version newer than the version that the user read. If
+// readingStatusChips returns a status chip if the document has a version newer than the version that the user read. If
 // markUnopened is true, it also returns a chip for a document that the user has never opened.
-func ReadingStatusChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
+func readingStatusChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
 	switch {
 	case d.HasUnreadVersion():
 		return []*widget.Chip{widget.NewChip(i18n.T("reading_list.version"), widget.ChipAccent).WithIcon(icons.RefreshCw)}

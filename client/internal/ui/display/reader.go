@@ -1,14 +1,10 @@
 package display
 
 import (
-	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/reader/pageview"
 	"phonghop/shared/domain/ink"
 )
 
@@ -19,9 +15,6 @@ type Cursor interface {
 	ShowPage(page int) error
 	Open(at agenda.Position) error
 }
-
-// FileOpener shows a single file in the reader.
-type FileOpener func(title string, file session.DocumentRef)
 
 // ReaderOptions describes a reader that does not follow the presenter.
 type ReaderOptions struct {
@@ -35,31 +28,6 @@ type ReaderOptions struct {
 	Menu func() []widget.MenuItem
 	// OnTouched is set for one of two readers side by side. It is called when the user acts on the page.
 	OnTouched func()
-}
-
-// Reader is the document reader as a part of another screen. The screen forwards the first group of methods, which are
-// those of shell.View and its shortcuts.
-type Reader interface {
-	Model() any
-	TypedKey(e *fyne.KeyEvent)
-	TypedRune(r rune)
-	Back() bool
-	Close()
-	StartSearch()
-	CopySelection()
-
-	// DrawParts returns the page area, and the toolbar, which needs the whole width of the window. If withMessages is true,
-	// the area also shows announcements and the user's turn to speak.
-	DrawParts(withMessages bool) (area, toolbar fyne.CanvasObject)
-	// FloorItems returns the header's button that asks for the floor, during a sitting.
-	FloorItems() []widget.BarItem
-	PageView() *pageview.PageView
-	ShowPage(page int)
-	IsLoaded() bool
-	// PrivateStrokes returns the user's annotations on all pages.
-	PrivateStrokes() []ink.Stroke
-	// ShareToolWith makes a finger write in another reader exactly if it does in this one.
-	ShareToolWith(other Reader)
 }
 
 // PresenterStatusText returns a description of what the audience sees. A title is truncated to maxTitleRunes.

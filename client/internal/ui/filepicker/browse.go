@@ -86,14 +86,15 @@ func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 	}
 
 	x.loading = true
-	push := fp.host.PushPanel
-	if x.onCancel != nil { // it fills a dialog
-		push = fp.host.Push
+	type model struct {
+		request             int
+		loading, loadFailed bool
 	}
-
-	push(func() (any, bool) {
-		return []any{x.latestFolderRequestNumber, x.loading, x.loadFailed, pane.CurrentDisplaySettings()}, true
-	}, x.build)
+	fp.host.Push(&pane.Page{
+		Load:    func() (any, bool) { return model{x.latestFolderRequestNumber, x.loading, x.loadFailed}, true },
+		Build:   x.build,
+		IsPanel: x.onCancel == nil, // otherwise it fills a dialog
+	})
 	x.openFolder(folder)
 }
 

@@ -21,8 +21,7 @@ import (
 // showBuiltinDialog shows the built-in chooser over the window, in place of a system dialog. It calls onChosen once,
 // with no paths if the user cancels.
 func (d FileDialogs) showBuiltinDialog(request osfile.Dialog, onChosen func(paths []string)) {
-	host := pane.NewHost(nil, nil, func() {})
-	host.Stack = pane.NewStack(widget.Column(0))
+	host := pane.NewHost(pane.NewStack(), func() {})
 	content := &fullHeight{content: host.Stack.Object()}
 	content.ExtendBaseWidget(content)
 	popup := widget.NewDialog(content, 820)

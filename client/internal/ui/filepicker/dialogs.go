@@ -11,8 +11,8 @@ import (
 )
 
 // FileDialogs opens, saves and prints files with the dialogs of the operating system or the browser. On a desktop that
-// has none, it shows the built-in chooser over Window. It implements FileChooser. Call its methods on the main
-// goroutine; they also call their callbacks there.
+// has none, it shows the built-in chooser over Window. Call its methods on the main goroutine; they also call their
+// callbacks there.
 type FileDialogs struct {
 	Window fyne.Window
 	// Extensions lists the file types that Pick offers, such as ".cer". If it is nil, Pick offers documents.
@@ -30,7 +30,13 @@ type Messages interface {
 	ShowToast(text string)
 }
 
-// CanPickFolder implements FileChooser.
+// WithExtensions returns dialogs whose Pick offers only the given file types.
+func (d FileDialogs) WithExtensions(extensions ...string) FileDialogs {
+	d.Extensions = extensions
+	return d
+}
+
+// CanPickFolder reports whether PickFolder is available.
 func (FileDialogs) CanPickFolder() bool { return isDesktop() }
 
 func isDesktop() bool { return !fyne.CurrentDevice().IsMobile() && !fyne.CurrentDevice().IsBrowser() }

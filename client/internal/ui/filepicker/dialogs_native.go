@@ -25,7 +25,7 @@ var (
 	systemDialogIsOpen bool
 )
 
-// Pick implements FileChooser. A desktop can select several files, and a mobile device only one.
+// Pick selects one file or, on a desktop, several if multiple is true. onChosen gets no files if the user cancels.
 func (d FileDialogs) Pick(multiple bool, onChosen func([]desk.File)) {
 	if !isDesktop() {
 		d.pickOnMobile(onChosen)
@@ -63,7 +63,7 @@ func (d FileDialogs) pickOnMobile(onChosen func([]desk.File)) {
 	open.Show()
 }
 
-// PickFolder implements FileChooser.
+// PickFolder is like Pick, but selects all supported files of a folder.
 func (d FileDialogs) PickFolder(onChosen func([]desk.File)) {
 	d.choose(osfile.Dialog{Kind: osfile.Folder, Title: i18n.T("files.choose_folder")}, func(paths []string) {
 		if len(paths) == 0 {

@@ -22,7 +22,8 @@ import (
 // maxFolderEntries limits the number of entries listed for a folder.
 const maxFolderEntries = 5000
 
-// Browser implements FileChooser. Only desktops without system dialogs use the built-in chooser.
+// Browser returns what lists folders for the built-in chooser on a desktop without system dialogs. Otherwise it returns nil, and the
+// caller uses Pick.
 func (d FileDialogs) Browser() FileBrowser {
 	if !isDesktop() || osfile.HasDialogs() {
 		return nil

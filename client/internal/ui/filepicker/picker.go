@@ -12,14 +12,14 @@ import (
 
 // Picker chooses files for one screen. Use it only on the main goroutine.
 type Picker struct {
-	Chooser FileChooser
+	Dialogs FileDialogs
 	// LastFolder is the folder in which the built-in chooser opens next, or "" for the default.
 	LastFolder string
 	host       *pane.Host
 }
 
 // New creates a picker that opens its pages on host.
-func New(host *pane.Host, files FileChooser) *Picker { return &Picker{Chooser: files, host: host} }
+func New(host *pane.Host, files FileDialogs) *Picker { return &Picker{Dialogs: files, host: host} }
 
 // SupportsFileDrop reports whether files can be dropped on the window.
 func SupportsFileDrop() bool {
@@ -29,16 +29,16 @@ func SupportsFileDrop() bool {
 // PickFiles lets the user choose files, and calls onChosen with the selection, which may be empty. If the user leaves
 // the page first, onChosen is not called.
 func (fp *Picker) PickFiles(multiple bool, onChosen func([]desk.File)) {
-	if b := fp.Chooser.Browser(); b != nil {
+	if b := fp.Dialogs.Browser(); b != nil {
 		fp.openFileBrowser(&fileBrowserPage{browser: b, multiSelect: multiple, onChosen: fp.closeBrowserThen(onChosen)})
 		return
 	}
-	fp.Chooser.Pick(multiple, onChosen)
+	fp.Dialogs.Pick(multiple, onChosen)
 }
 
 // PickFolder is like PickFiles, but selects all files of a folder.
 func (fp *Picker) PickFolder(onChosen func([]desk.File)) {
-	if b := fp.Chooser.Browser(); b != nil {
+	if b := fp.Dialogs.Browser(); b != nil {
 		fp.openFileBrowser(&fileBrowserPage{
 			browser:               b,
 			multiSelect:           true,
@@ -48,7 +48,7 @@ func (fp *Picker) PickFolder(onChosen func([]desk.File)) {
 		return
 	}
 
-	fp.Chooser.PickFolder(onChosen)
+	fp.Dialogs.PickFolder(onChosen)
 }
 
 func (fp *Picker) closeBrowserThen(onChosen func([]desk.File)) func([]FileEntry) {
@@ -105,18 +105,4 @@ func (fp *Picker) UnpackArchives(files []desk.File, rejected []string, done func
 
 		fp.host.Lifecycle.RunOnMainThread(func() { done(out, rejected, problem) })
 	}()
-}
-
-// FileChooser lets the user choose files on the device. onChosen is called on the main goroutine, with no files if the
-// user cancels.
-type FileChooser interface {
-	// Pick selects one file, or several if multiple is true and the device's dialog supports that.
-	Pick(multiple bool, onChosen func([]desk.File))
-	// PickFolder selects all supported files of a folder.
-	PickFolder(onChosen func([]desk.File))
-	// CanPickFolder reports whether PickFolder is available.
-	CanPickFolder() bool
-	// Browser returns the FileBrowser that lists folders for the built-in file chooser. It returns nil if the caller
-	// should use Pick instead of that chooser.
-	Browser() FileBrowser
 }

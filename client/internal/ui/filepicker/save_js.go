@@ -36,7 +36,7 @@ func (FileDialogs) SaveStream(_ string, _ func(io.WriteCloser, func(error)), don
 	done(errors.ErrUnsupported)
 }
 
-// PickFolder implements FileChooser. A browser cannot select folders.
+// PickFolder chooses nothing, because a browser cannot select folders.
 func (FileDialogs) PickFolder(onChosen func([]desk.File)) { onChosen(nil) }
 
 // PickTargetFolder does nothing, because a browser cannot write to folders.

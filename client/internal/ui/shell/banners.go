@@ -40,7 +40,7 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	case session.ConnEnded:
-		out = append(out, s.buildSessionEndedBanner(status.EndErrorCode))
+		out = append(out, s.buildSessionEndedBanner(status))
 		out = append(out, UpdateBanners(status.UpdateURL)...)
 	}
 
@@ -70,9 +70,14 @@ func (s *Shell) WithStatus(body fyne.CanvasObject, status agenda.Status) fyne.Ca
 // buildSessionEndedBanner returns a banner that explains why the session has ended. If the server's key has changed,
 // the banner leads to the room list instead of the sign-in screen. This prevents the user from sending a PIN to an
 // untrusted server.
-func (s *Shell) buildSessionEndedBanner(reason string) fyne.CanvasObject {
+func (s *Shell) buildSessionEndedBanner(status agenda.Status) fyne.CanvasObject {
+	reason := status.EndErrorCode
 	if session.IsVersionMismatch(reason) { // signing in again would not help, and could lose pending commands
-		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("common.retry"), s.services.Device.CheckConnection)
+		text := i18n.Refusal(reason)
+		if status.PendingCommands > 0 {
+			text += " " + i18n.T("update.unsent_kept")
+		}
+		return widget.NewBanner(widget.BannerError, text, i18n.T("common.retry"), s.services.Device.CheckConnection)
 	}
 	if reason != session.CodeKeyChanged {
 		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("signin.title"), s.services.Device.SignOut)

@@ -23,7 +23,7 @@ func (c *TextFieldWithDraft) EnsureField(s *Shell, draftKey string, build func()
 	c.Language = i18n.CurrentLanguage()
 	c.Field = build()
 	c.Field.OnCancelled = s.Pop
-	c.Draft = pane.NewDraft(s.Drafts, draftKey, c.Field)
+	c.Draft = pane.NewDraft(s.services.Drafts, draftKey, c.Field)
 }
 
 // SubmitText checks that the field's text has at most maxRunes runes and then passes the text to submit. It reports

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2/driver/mobile"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/render"
 )
@@ -41,9 +42,9 @@ func (s *Shell) bindKeyboardHandlers() {
 			s.GoBack()
 		case !s.acceptsKeyboardInput(): // only going back is allowed
 		case e.Name == fyne.KeyF1:
-			s.router.OpenHelp()
-		case s.Host.Stack.Depth() == 0:
-			s.TopView().TypedKey(e)
+			s.Go(route.Help{})
+		default:
+			s.stack.Top().TypedKey(e)
 		}
 	})
 
@@ -54,9 +55,9 @@ func (s *Shell) bindKeyboardHandlers() {
 
 		switch {
 		case r == '?':
-			s.router.OpenHelp()
-		case s.Host.Stack.Depth() == 0:
-			s.TopView().TypedRune(r)
+			s.Go(route.Help{})
+		default:
+			s.stack.Top().TypedRune(r)
 		}
 	})
 
@@ -81,7 +82,7 @@ func (s *Shell) bindKeyboardHandlers() {
 	)
 
 	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) {
-		if v, ok := s.keyReceiver().(HistoryNavigator); ok && s.acceptsKeyboardInput() && v.GoBackOrForward(false) {
+		if v, ok := s.stack.Top().(HistoryNavigator); ok && s.acceptsKeyboardInput() && v.GoBackOrForward(false) {
 			return
 		}
 		if layer.Top(c) != layer.Dialog {
@@ -94,7 +95,7 @@ func (s *Shell) bindKeyboardHandlers() {
 // function do is called with that view.
 func bindShortcut[V any](s *Shell, shortcut fyne.Shortcut, do func(V)) {
 	s.Window.Canvas().AddShortcut(shortcut, func(fyne.Shortcut) {
-		if v, ok := s.keyReceiver().(V); ok && s.acceptsKeyboardInput() {
+		if v, ok := s.stack.Top().(V); ok && s.acceptsKeyboardInput() {
 			do(v)
 		}
 	})
@@ -102,16 +103,5 @@ func bindShortcut[V any](s *Shell, shortcut fyne.Shortcut, do func(V)) {
 
 // acceptsKeyboardInput reports whether a view is shown and no ballot or dialog covers it.
 func (s *Shell) acceptsKeyboardInput() bool {
-	return len(s.viewStack) > 0 && !s.IsCovered()
-}
-
-// keyReceiver returns the console or the view that gets shortcuts, or nil if a page covers the view.
-func (s *Shell) keyReceiver() any {
-	if v, ok := s.TopView().(*ConsoleView); ok {
-		return v.Console
-	}
-	if s.Host.Stack.Depth() > 0 {
-		return nil
-	}
-	return s.TopView()
+	return s.TopView() != nil && !s.IsCovered()
 }

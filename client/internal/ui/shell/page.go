@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"reflect"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -36,9 +35,6 @@ func (s *Shell) ShowsTables() bool { return s.navigationForm() == pane.Navigatio
 func (s *Shell) NewRegister(title string, open func(id string)) *table.Register {
 	r := table.NewRegister()
 	r.Table.OnActivated = open
-	if s.Options.SaveFile == nil {
-		return r
-	}
 
 	save := func() { s.Host.Save(title+".csv", r.CSV(), s.Host.Lifecycle.MainThreadCallback(s.ShowCommandResult)) }
 	export := widget.NewButton(i18n.T("table.export"), widget.ButtonTinted, save).WithIcon(icons.Download)
@@ -69,65 +65,14 @@ func (s *Shell) TablePage(h widget.PageHeader, status agenda.Status, r *table.Re
 	return widget.NewTopMiddleBottomLayout(s.Header(h), s.WithStatus(r.Object(), status), nil)
 }
 
-// PanelView is embedded, in place of BaseView, by a short form or a picker. A wide window shows it in a side panel.
-type PanelView struct{ BaseView }
-
-func (PanelView) fitsPanel() bool { return true }
-
-// DeskPanelView is like PanelView at mouse density, and like BaseView otherwise. It is for the details of a table's row.
-type DeskPanelView struct{ BaseView }
-
-func (DeskPanelView) fitsPanel() bool { return theme.HasMouseDensity() }
-
-func panelUseOf(v View) pane.PanelUse {
-	if _, fills := v.(interface{ fillsWindow() }); fills {
-		return pane.PagesInPanel
-	}
-	if p, ok := v.(interface{ fitsPanel() bool }); ok && p.fitsPanel() {
-		return pane.BaseInPanel
-	}
-	return pane.NoPanels
-}
-
-// LiveView is embedded, in place of BaseView, by a page that is updated below a side panel, because it shows documents.
-type LiveView struct{ BaseView }
-
-func (LiveView) updatesBelowPanel() {}
-
-// viewBelowPanels returns the topmost view that is not a PanelView, or nil.
-func (s *Shell) viewBelowPanels() View {
-	for _, v := range slices.Backward(s.viewStack) {
-		if panelUseOf(v) != pane.BaseInPanel {
-			return v
+// fillsWindow reports whether the top screen hides the navigation, or is a side panel over one that does.
+func (s *Shell) fillsWindow() bool {
+	for _, v := range slices.Backward(s.Views()) {
+		if v.Placement() != pane.InPanel {
+			return v.Placement() == pane.FullWindow
 		}
 	}
-	return nil
-}
-
-// fullWindowView returns the FullWindowView that is on top or has only panels over it, or nil.
-func (s *Shell) fullWindowView() View {
-	if v := s.viewBelowPanels(); panelUseOf(v) == pane.PagesInPanel {
-		return v
-	}
-	return nil
-}
-
-// refreshCoveredView updates a document below a panel, because it must disappear when the user loses access to it.
-func (s *Shell) refreshCoveredView() {
-	v := s.viewBelowPanels()
-	if _, isLive := v.(interface{ updatesBelowPanel() }); (!isLive && s.fullWindowView() == nil) || v == s.TopView() {
-		s.coveredModel = nil
-		return
-	}
-
-	if m := v.Model(); s.NeedsFullRedraw() || !reflect.DeepEqual(m, s.coveredModel) {
-		s.coveredModel = m
-		all := s.viewStack
-		s.viewStack = all[:slices.Index(all, v)+1] // its header depends on the top of the stack
-		content := v.Draw()
-		s.viewStack = all
-		s.Host.Stack.SetCoveredBase(content)
-	}
+	return false
 }
 
 // ActionPage lays out a Header and body. In a PanelView, or if the title needs the width, h.Actions go to the bottom right.
@@ -141,7 +86,7 @@ func (s *Shell) ActionPage(h widget.PageHeader, body fyne.CanvasObject) fyne.Can
 	}
 
 	var footer fyne.CanvasObject
-	if panelUseOf(s.TopView()) == pane.BaseInPanel || s.IsCompact() || free < 0 {
+	if s.TopView().Placement() == pane.InPanel || s.IsCompact() || free < 0 {
 		footer = pane.ButtonFooter(h.Actions...)
 		h.Actions = nil
 	}

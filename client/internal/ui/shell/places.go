@@ -10,9 +10,11 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/text"
 )
@@ -54,36 +56,37 @@ type Place struct {
 // PlacedView is a View that belongs to a place, from wherever it was opened. Beside a rail it has no back button.
 type PlacedView interface{ Place() PlaceID }
 
-// FullWindowView is embedded, in place of BaseView, by a view that hides the navigation.
-type FullWindowView struct{ BaseView }
+// OpenPlace opens a place over the first view, so that Back leads home; see EnterPlace.
+func (s *Shell) OpenPlace(id PlaceID) bool { return s.EnterPlace(id, nil) }
 
-func (FullWindowView) fillsWindow() {}
-
-// OpenPlace closes all views except the first and opens a place, so that Back leads home. It stops at a form that asks
-// about unsaved input. It reports whether the place is open; it is not if the user has no such place.
-func (s *Shell) OpenPlace(id PlaceID) bool {
+// EnterPlace closes all screens except the first, and calls open to push the view of a place; nil means the place's own function. It
+// stops at a form that asks about unsaved input. It reports whether the place is open; it is not if the user has no such place.
+func (s *Shell) EnterPlace(id PlaceID, open func()) bool {
 	places := s.router.Places()
 	at := slices.IndexFunc(places, func(p Place) bool { return p.ID == id })
 	if at < 0 {
 		return false
 	}
+	if open == nil {
+		open = places[at].Open
+	}
 
 	s.Window.Canvas().Unfocus() // not afterwards: a place may focus its field
 	defer s.Redraw()
 
-	for stack := s.Host.Stack; stack.Len() > 1; {
-		before := stack.Len()
-		if !stack.HandleEscape() {
+	for s.stack.Len() > 1 {
+		before := s.stack.Len()
+		if !s.stack.HandleEscape() {
 			s.closeScreen().Close()
 		}
-		if stack.Len() >= before {
+		if s.stack.Len() >= before {
 			return false
 		}
 	}
 
 	s.openedPlace = id
-	render.CallIfSet(places[at].Open)
-	if len(s.viewStack) == 1 {
+	render.CallIfSet(open)
+	if len(s.Views()) == 1 {
 		s.openedPlace = ""
 	}
 
@@ -100,11 +103,7 @@ func (s *Shell) FindPlaces(phrase string) []Place {
 
 // FindSections is like FindPlaces for the sections of the administration.
 func (s *Shell) FindSections(user agenda.MeetingsView, phrase string) (out []Section) {
-	if s.Options.Consoles.AdministrationSections == nil {
-		return nil
-	}
-
-	for _, found := range s.Options.Consoles.AdministrationSections(user) {
+	for _, found := range s.router.AdministrationSections(user) {
 		if isNamed(found.LabelKey, phrase) && !slices.ContainsFunc(out, func(other Section) bool { return other.ID == found.ID }) {
 			out = append(out, found)
 		}
@@ -120,7 +119,7 @@ func isNamed(labelKey, phrase string) bool {
 
 // CurrentPlace returns the place that the top view belongs to.
 func (s *Shell) CurrentPlace() PlaceID {
-	for _, v := range slices.Backward(s.viewStack) {
+	for _, v := range slices.Backward(s.Views()) {
 		if placed, ok := v.(PlacedView); ok {
 			return placed.Place()
 		}
@@ -130,7 +129,7 @@ func (s *Shell) CurrentPlace() PlaceID {
 
 // isAtPlace reports whether the top view is the first one of a place.
 func (s *Shell) isAtPlace() bool {
-	return len(s.viewStack) == 1 || (len(s.viewStack) == 2 && s.openedPlace != "")
+	return len(s.Views()) == 1 || (len(s.Views()) == 2 && s.openedPlace != "")
 }
 
 // Header builds the header of the top view. It chooses the form for the window, and adds a back button unless the
@@ -153,11 +152,10 @@ func (s *Shell) navigationForm() pane.NavigationForm {
 }
 
 func (s *Shell) showsNavigation() bool {
-	fillsWindow := s.fullWindowView() != nil
-	if s.signInStage != device.StageSignedIn || fillsWindow {
+	if s.signInStage != device.StageSignedIn || s.fillsWindow() {
 		return false
 	}
-	return !s.IsCompact() || (s.isAtPlace() && s.Host.Stack.Depth() == 0)
+	return !s.IsCompact() || (s.isAtPlace() && s.stack.Depth() == 0)
 }
 
 // helpEntryID is that of the navigation's entry for the help, which is no place: it opens over the page that it explains.
@@ -206,17 +204,17 @@ func (s *Shell) refreshNavigation() {
 	f := s.frame
 	if form := s.navigationForm(); form != f.form {
 		f.form = form
-		s.lastDrawnModel = nil
+		s.stack.Invalidate()
 	}
 
-	_, fillsWindow := s.TopView().(interface{ fillsWindow() })
+	fillsWindow := s.TopView().Placement() == pane.FullWindow
 	if f.size.Width != f.drawnWidth && !fillsWindow { // otherwise the next update would rearrange the page
 		f.drawnWidth = f.size.Width
-		s.lastDrawnModel = nil
+		s.stack.Invalidate()
 	}
 
 	m := s.navigationModel()
-	changed := f.navigation.RebuildIfChanged([]any{m, s.appliedTheme}, func() fyne.CanvasObject {
+	changed := f.navigation.RebuildIfChanged(themedNavigation{m, s.appliedTheme}, func() fyne.CanvasObject {
 		if m == nil {
 			return nil
 		}
@@ -226,7 +224,7 @@ func (s *Shell) refreshNavigation() {
 			case "":
 				s.router.OpenAccountMenu()
 			case helpEntryID:
-				s.router.OpenHelp()
+				s.Go(route.Help{})
 			default:
 				s.OpenPlace(PlaceID(id))
 			}
@@ -235,6 +233,11 @@ func (s *Shell) refreshNavigation() {
 	if changed {
 		f.Layout(f.box.Objects, f.box.Size())
 	}
+}
+
+type themedNavigation struct {
+	model *pane.NavigationModel
+	theme theme.Options
 }
 
 // frame lays out the pages beside the navigation. The pages come first in the order of the Tab key.

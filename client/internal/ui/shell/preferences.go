@@ -64,7 +64,7 @@ func (s *Shell) ApplyTheme(scale float32) {
 
 	s.appliedTheme = o
 	theme.Apply(fyne.CurrentApp(), o)
-	s.lastDrawnModel = nil
+	s.stack.Invalidate()
 }
 
 func (s *Shell) translateFyneStrings() {

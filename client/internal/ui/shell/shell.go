@@ -2,6 +2,7 @@ package shell
 
 import (
 	"context"
+	"reflect"
 	"sync/atomic"
 	"time"
 
@@ -9,7 +10,9 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/route"
+	"phonghop/client/internal/feature/controller"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -25,7 +28,7 @@ import (
 type Router interface {
 	// FirstView returns the view at the bottom of the navigation stack for the given sign-in stage. It is called
 	// whenever the stack is reset.
-	FirstView(stage device.SignInStage) View
+	FirstView(stage device.SignInStage) pane.View
 	// LockIfIdle shows the lock screen if the user has been idle for too long, and reports whether it did.
 	LockIfIdle() bool
 	// BeforeDraw and AfterDraw are called by every Update while a user is signed in.
@@ -33,33 +36,34 @@ type Router interface {
 	AfterDraw()
 	// Address returns the address of the open screens for the History; "" for the first view.
 	Address() string
-	// OpenHelp handles the help keys.
-	OpenHelp()
+	// AdministrationSections lists the sections that a user may open, the main ones first.
+	AdministrationSections(user agenda.MeetingsView) []Section
 	// Places returns the places of the signed-in user in the order of the navigation. The first one is the first view.
 	Places() []Place
 	// OpenAccountMenu handles the user's own entry of the navigation.
 	OpenAccountMenu()
+	// Footer returns the model of the notice over the top view, and the function that builds it, which may return nil. It is called
+	// while a user is signed in.
+	Footer() (model any, build func() fyne.CanvasObject)
 }
 
 // Shell owns a window. It shows the screen for the current sign-in stage and manages the navigation stack.
 type Shell struct {
 	Window  fyne.Window
 	Options Options
-	Drafts  pane.DraftStore
-	// Host sends the requests of the views. Its Stack is the window's only page stack.
+	// Files opens, saves and prints files.
+	Files filepicker.FileDialogs
+	// Host sends the requests whose responses matter as long as the window is open; see also NewHost.
 	Host *pane.Host
-	// Go opens the screen of a route.
-	Go func(route.Route)
 
-	services       Services
-	router         Router
-	prefs          Preferences
-	signInStage    device.SignInStage
-	viewStack      []View             // the view of each screen of Host.Stack
-	screenHosts    map[int]*pane.Host // by index in viewStack
-	openedPlace    PlaceID            // of the second view, if OpenPlace opened it
-	lastDrawnModel any                // model of the top view when it was last drawn; nil forces a redraw
-	coveredModel   any                // see refreshCoveredView
+	services    *controller.Controller
+	router      Router
+	prefs       Preferences
+	signInStage device.SignInStage
+	stack       *pane.Stack
+	screenHosts map[int]*pane.Host // by index in Views
+	openedPlace PlaceID            // of the second view, if EnterPlace opened it
+	states      map[reflect.Type]any
 
 	frame               *frame
 	footer              *pane.Component
@@ -76,33 +80,33 @@ type Shell struct {
 	unencryptedWarning  *widget.Banner  // nil if the connection is encrypted
 	ballotOverlay       BallotOverlay   // nil in projector mode
 
-	ctx                 context.Context
-	cancel              context.CancelFunc
-	updateScheduled     atomic.Bool
-	stopClock           func() // nil before StartClocks
-	unsubscribeLanguage func()
-	appliedTheme        theme.Options
+	ctx             context.Context
+	cancel          context.CancelFunc
+	updateScheduled atomic.Bool
+	stopClock       func() // nil before StartClocks
+	unsubscribe     []func()
+	appliedTheme    theme.Options
 }
 
 // New creates the Shell for a window and applies the preferences. Call Start next, and Close to release it.
-func New(services Services, window fyne.Window, options Options) *Shell {
+func New(services *controller.Controller, window fyne.Window, options Options) *Shell {
 	s := &Shell{
 		Window:      window,
 		Options:     options,
-		Drafts:      services.Drafts,
 		services:    services,
 		prefs:       options.Preferences,
+		stack:       pane.NewStack(),
 		screenHosts: map[int]*pane.Host{},
+		states:      map[reflect.Type]any{},
 	}
 
-	s.Host = pane.NewHost(services.Device, services.Drafts, s.Update)
-	s.Host.Save = func(name string, data []byte, done func(error)) { s.Options.SaveFile(window, name, data, done) }
-	s.Host.Stack = pane.NewStack(widget.Column(0))
-	s.Host.Stack.OnTopChanged = s.onTopPageChanged
-	s.Host.Stack.OnTappedOutside = s.GoBack
+	s.Files = filepicker.FileDialogs{Window: window, Messages: s, PDFEngine: options.PDFEngine}
+	s.Host = s.NewHost()
+	s.stack.OnTopChanged = s.onTopPageChanged
+	s.stack.OnTappedOutside = s.GoBack
 	s.footer = pane.NewComponent()
 	s.promptColumn = widget.Column(4, s.footer.Object())
-	s.pagesWithPrompts = widget.WithNotices(s.Host.Stack.Object(), s.promptColumn)
+	s.pagesWithPrompts = widget.WithNotices(s.stack.Object(), s.promptColumn)
 	s.frame = newFrame(s.pagesWithPrompts, s.ScheduleUpdate)
 	s.noticeSummary = widget.NewNoticeSummary()
 	s.layers = container.New(pane.FillLayout{}, s.frame.box, container.NewWithoutLayout(s.noticeSummary), widget.NewTooltipLayer())
@@ -115,7 +119,8 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 	return s
 }
 
-// Start fills the window and shows the router's first view. ballot is nil if the window shows no ballots.
+// Start fills the window, shows the router's first view, and follows the device from then on.
+// ballot is nil if the window shows no ballots.
 func (s *Shell) Start(router Router, ballot BallotOverlay) {
 	s.router = router
 	s.ballotOverlay = ballot
@@ -126,33 +131,43 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 	}
 
 	s.Window.SetContent(s.withUnencryptedWarning(s.toast.Object()))
-	s.unsubscribeLanguage = i18n.OnLanguageChange(func() {
-		s.translateFyneStrings()
-		s.translateUnencryptedWarning()
-		s.updatePrompts()
-		s.Redraw()
-	})
+	s.unsubscribe = []func(){
+		i18n.OnLanguageChange(s.translate),
+		s.services.Device.Subscribe(s.ScheduleUpdate),
+		s.services.Device.OnNotice(func(n device.UserNotice) { s.ShowErrorToast(device.NewError(n.ErrorCode)) }),
+	}
 
 	s.bindKeyboardHandlers()
 	s.Update()
 }
 
+func (s *Shell) translate() {
+	s.translateFyneStrings()
+	s.translateUnencryptedWarning()
+	s.updatePrompts()
+	s.Redraw()
+}
+
 // Close closes all screens. It does not close the window.
 func (s *Shell) Close() {
+	if s.IsClosed() {
+		return
+	}
+
 	s.cancel()
 	render.CallIfSet(s.stopClock)
 	s.Host.Close()
-	s.unsubscribeLanguage()
+	for _, cancel := range s.unsubscribe {
+		cancel()
+	}
 
 	if s.toastTimer != nil {
 		s.toastTimer.Stop()
 	}
 
-	for _, v := range s.viewStack { // without drawing, because the window may be gone
+	for _, v := range s.Views() { // without drawing, because the window may be gone
 		v.Close()
 	}
-
-	s.viewStack = nil
 }
 
 // IsClosed reports whether Close has been called. It is safe to call from any goroutine.
@@ -174,8 +189,13 @@ func (s *Shell) Update() {
 		return
 	}
 
+	if s.stack.IsUpdating() { // a view has started a request while it was loaded, and would lose what it has asked of the clock
+		s.ScheduleUpdate()
+		return
+	}
+
 	clock.Reset()
-	if stage := s.services.Device.Stage(); stage != s.signInStage || len(s.viewStack) == 0 {
+	if stage := s.services.Device.Stage(); stage != s.signInStage || len(s.Views()) == 0 {
 		s.signInStage = stage
 		s.awaitedConfirmation = nil
 		s.resetStack()
@@ -197,7 +217,7 @@ func (s *Shell) Update() {
 		s.router.AfterDraw()
 	}
 	if s.Options.History != nil {
-		s.Options.History.Show(s.Host.Stack.Len(), s.router.Address())
+		s.Options.History.Show(s.stack.Len(), s.router.Address())
 	}
 }
 
@@ -216,7 +236,7 @@ func (s *Shell) Mark() fyne.CanvasObject {
 	return pane.NewProductMark(emblem)
 }
 
-// Download calls pane.Host.Download, and shows an error as a toast. Options.SaveFile must not be nil.
+// Download calls pane.Host.Download, and shows an error as a toast.
 func (s *Shell) Download(request protocol.Request[protocol.File], name string) {
 	s.Host.Download(request, name, s.ShowCommandResult)
 }

@@ -8,12 +8,14 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/home/drafts"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/feature/office/tasks"
 	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/route"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -22,45 +24,47 @@ import (
 )
 
 // Kind is the step that a row asks for.
-type Kind int
+type Kind struct {
+	// VerbKey is the translation key of the step's name.
+	VerbKey string
+	Icon    icons.Name
+}
 
 // Kinds of rows.
-const (
-	AnswerInvitation Kind = iota
-	AnswerAgain           // the meeting was moved
-	NameAttendees         // for an invited unit
-	GiveOpinion           // on an item, before its meeting
-	AnswerPoll
-	ApprovePoll
-	CorrectPoll
-	ReadSchedule
-	ReadItem
-	ReadDocument
-	ReadVersion
-	SubmitDocuments
-	AcceptTask
-	ReportOnTask
-	ReworkTask
-	ConfirmTask
-	DecideOnTask // a question, a request, or a person who has left
-	SubmitOfficial
-	CommentOnOfficial
-	ApproveOfficial
-	SignOfficial
-	NumberOfficial
-	SealOfficial
-	ScanOfficial
-	IssueOfficial
-	ReadOfficial // one row for all unread documents
-	RecoverText  // of a refused command
-	ReadRestoreReport
-	ReadAuditAlert
-	AcceptUnitDraft
-	ApproveExport
-	SetUpOffice
-	JoinRoom
-	// KindCount is the number of kinds.
-	KindCount
+var (
+	AnswerInvitation  = Kind{"inbox.answer_invitation", icons.Calendar}
+	AnswerAgain       = Kind{"inbox.answer_again", icons.Calendar}          // the meeting was moved
+	NameAttendees     = Kind{"inbox.name_attendees", icons.Users}           // for an invited unit
+	GiveOpinion       = Kind{"inbox.give_opinion", icons.MessageSquareText} // on an item, before its meeting
+	AnswerPoll        = GiveOpinion
+	ApprovePoll       = Kind{"inbox.approve_poll", icons.MessageSquareText}
+	CorrectPoll       = Kind{"inbox.correct_poll", icons.MessageSquareText}
+	ReadSchedule      = Kind{"inbox.read_schedule", icons.Clock}
+	ReadItem          = Kind{"inbox.read_item", icons.List}
+	ReadDocument      = Kind{"inbox.read_document", icons.FileText}
+	ReadVersion       = Kind{"inbox.read_version", icons.FileDiff}
+	SubmitDocuments   = Kind{"inbox.submit_documents", icons.Upload}
+	AcceptTask        = Kind{"inbox.accept_task", icons.ListChecks}
+	ReworkTask        = Kind{"task.did.returned", icons.Undo2}
+	ReportOnTask      = Kind{"inbox.report_on_task", icons.ListChecks}
+	ConfirmTask       = Kind{"inbox.confirm_task", icons.ListChecks}
+	DecideOnTask      = Kind{"inbox.decide_on_task", icons.ListChecks} // a question, a request, or a person who has left
+	SubmitOfficial    = Kind{"inbox.submit_official", icons.FilePenLine}
+	CommentOnOfficial = Kind{"inbox.comment_on_official", icons.FilePenLine}
+	ApproveOfficial   = Kind{"inbox.approve_official", icons.FilePenLine}
+	SignOfficial      = Kind{"inbox.sign_official", icons.FilePenLine}
+	NumberOfficial    = Kind{"inbox.number_official", icons.FilePenLine}
+	SealOfficial      = Kind{"inbox.seal_official", icons.FilePenLine}
+	ScanOfficial      = Kind{"inbox.scan_official", icons.FilePenLine}
+	IssueOfficial     = Kind{"inbox.issue_official", icons.FilePenLine}
+	ReadOfficial      = Kind{"inbox.read_official", icons.FileText} // one row for all unread documents
+	RecoverText       = Kind{"inbox.recover_text", icons.Undo2}     // of a refused command
+	ReadRestoreReport = Kind{"inbox.read_restore_report", icons.Undo2}
+	ReadAuditAlert    = Kind{"inbox.read_audit_alert", icons.Eye}
+	AcceptUnitDraft   = Kind{"inbox.accept_unit_draft", icons.Calendar}
+	ApproveExport     = Kind{"inbox.approve_export", icons.Download}
+	SetUpOffice       = Kind{"inbox.set_up_office", icons.Settings}
+	JoinRoom          = Kind{"inbox.join_room", icons.Users}
 )
 
 // Row is one step that waits for the user.
@@ -72,12 +76,12 @@ type Row struct {
 	IsLate, IsNew bool
 	More          int // the number of additional entries that this row summarises
 
-	// The target. Each kind sets the fields that it needs. Meeting may be the ID of a poll.
+	// Route is where the row leads. It is nil for the kinds that the home screen handles itself, with the fields below.
+	Route route.Route
+
 	Meeting  string
 	Item     meeting.ItemID
 	Vote     meeting.VoteID
-	Task     task.ID
-	Document meeting.DocumentID
 	Official officialdocs.InboxEntry
 	Room     string
 	Refused  drafts.RefusedText
@@ -118,16 +122,16 @@ func (s Sources) lossRows() (out []Row) {
 
 func (s Sources) roleRows() (out []Row) {
 	if m := s.Meetings.Maintenance; (m.AuditAlert || m.PINGuessing) && s.Meetings.Me.Has(roster.Auditor) {
-		out = append(out, Row{Kind: ReadAuditAlert, IsNew: true})
+		out = append(out, Row{Kind: ReadAuditAlert, IsNew: true, Route: route.Administration{Section: "log"}})
 	}
 	if s.Meetings.List.UnitInvitations > 0 {
-		out = append(out, Row{Kind: NameAttendees})
+		out = append(out, Row{Kind: NameAttendees, Route: route.Administration{Section: "invitation"}})
 	}
 	if s.Meetings.NeedsSetup {
-		out = append(out, Row{Kind: SetUpOffice})
+		out = append(out, Row{Kind: SetUpOffice, Route: route.Administration{Section: "overview"}})
 	}
 	if s.Meetings.List.ExportRequests > 0 {
-		out = append(out, Row{Kind: ApproveExport})
+		out = append(out, Row{Kind: ApproveExport, Route: route.Statistics{Section: "export"}})
 	}
 
 	for _, r := range s.Meetings.List.RoomRequests {
@@ -146,12 +150,16 @@ var kindByStep = map[official.Step]Kind{
 func (s Sources) officialRows() (out []Row) {
 	for _, e := range s.Official {
 		if kind, ok := kindByStep[e.Step]; ok {
-			out = append(out, Row{Kind: kind, Source: e.MeetingTitle, Due: e.CommentsUntil, Official: e})
+			out = append(out, Row{Kind: kind, Source: e.MeetingTitle, Due: e.CommentsUntil, Official: e, Route: routeTo(e)})
 		}
 	}
 	last := map[Kind]int{SignOfficial: 1} // the signer may have to wait for the paper
 	slices.SortStableFunc(out, func(a, b Row) int { return last[a.Kind] - last[b.Kind] })
 	return out
+}
+
+func routeTo(e officialdocs.InboxEntry) route.Route {
+	return route.ListedOfficialDocument{Meeting: e.Meeting, Ref: e.Ref, IsExternal: e.IsExternal}
 }
 
 var kindByStage = map[meeting.ConsultationStage]Kind{
@@ -162,10 +170,10 @@ func (s Sources) pollRows() (out []Row) {
 	for _, p := range s.Polls {
 		if p.NeedsAction {
 			out = append(out, Row{
-				Kind:    kindByStage[meeting.ConsultationStage(p.Stage)],
-				Title:   p.Title,
-				Due:     p.Deadline,
-				Meeting: p.ID,
+				Kind:  kindByStage[meeting.ConsultationStage(p.Stage)],
+				Title: p.Title,
+				Due:   p.Deadline,
+				Route: route.Poll{ID: p.ID},
 			})
 		}
 	}
@@ -193,7 +201,7 @@ func (s Sources) meetingRows() (out []Row) {
 		}
 
 		if m.IsUnitDraft && s.Meetings.CanCreate && m.IsInCurrentRoom() {
-			out = append(out, Row{Kind: AcceptUnitDraft, Title: m.Title, Meeting: m.ID})
+			out = append(out, Row{Kind: AcceptUnitDraft, Title: m.Title, Route: route.Meeting{ID: m.ID}})
 		}
 
 		for _, v := range m.PendingOpinions {
@@ -262,7 +270,7 @@ func taskRow(t *tasks.TaskRow) Row {
 		Due:    endOfDay(t.Due),
 		IsLate: t.Overdue,
 		IsNew:  t.HasUnseenChange,
-		Task:   t.ID,
+		Route:  route.Task{ID: t.ID},
 	}
 
 	row.Title, _, _ = strings.Cut(t.Description, "\n")
@@ -292,18 +300,17 @@ func (s Sources) updateRows() (out []Row) {
 			IsNew:    true,
 			Official: s.Unread[0],
 			More:     len(s.Unread) - 1,
+			Route:    routeTo(s.Unread[0]),
 		})
 	}
 
 	for _, e := range s.Updates {
 		row := Row{
-			Kind:     ReadDocument,
-			Title:    e.Document.Title,
-			Source:   e.MeetingTitle,
-			IsNew:    true,
-			Meeting:  e.MeetingID,
-			Item:     e.Item,
-			Document: e.Document.ID,
+			Kind:   ReadDocument,
+			Title:  e.Document.Title,
+			Source: e.MeetingTitle,
+			IsNew:  true,
+			Route:  route.DocumentInAgenda{Meeting: e.MeetingID, Item: e.Item, Document: e.Document.ID},
 		}
 
 		switch e.Kind {

@@ -18,8 +18,8 @@ import (
 
 // changePINPage is the screen on which the user changes their PIN.
 type changePINPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	currentUser                            device.PersonRow
 	scroll                                 *widget.Scroll
 	oldPINField, newPINField, confirmField *input.TextField
@@ -28,18 +28,17 @@ type changePINPage struct {
 	err                                    error // error of the last attempt
 }
 
-func newChangePINPage(a *Area) *changePINPage {
-	return &changePINPage{Area: a, scroll: pane.NewScroll(), currentUser: a.Agenda.Meetings().Me}
+func newChangePINPage(env shell.Env) *changePINPage {
+	return &changePINPage{Env: env, scroll: pane.NewScroll(), currentUser: env.Agenda.Meetings().Me}
 }
 
 type changePINModel struct {
 	Busy      bool
 	ErrorCode string
-	Language  i18n.Language
 }
 
 func (v *changePINPage) Model() any {
-	return changePINModel{Busy: v.busy, ErrorCode: device.ErrorCode(v.err), Language: i18n.CurrentLanguage()}
+	return changePINModel{Busy: v.busy, ErrorCode: device.ErrorCode(v.err)}
 }
 
 func (v *changePINPage) Title() string { return i18n.T("signin.change_pin") }
@@ -100,7 +99,7 @@ func (v *changePINPage) submit() {
 	default:
 		v.busy = true
 		v.err = nil
-		v.Accounts.SetPIN(v.currentUser.ID, v.oldPINField.Text(), v.newPINField.Text(), func(err error) {
+		v.RoomAdmin.SetPIN(v.currentUser.ID, v.oldPINField.Text(), v.newPINField.Text(), func(err error) {
 			mainthread.DoAfterTap(func() { v.showPINChangeResult(err) })
 		})
 	}
@@ -116,7 +115,7 @@ func (v *changePINPage) showPINChangeResult(err error) {
 
 	v.busy = false
 	v.err = err
-	if v.Shell.TopView() != shell.View(v) {
+	if v.Shell.TopView() != pane.View(v) {
 		return // the user has left the screen
 	}
 
@@ -130,9 +129,9 @@ func (v *changePINPage) showPINChangeResult(err error) {
 }
 
 // ShowPINResetNotices tells the user, after sign-in, who has reset their PIN and when.
-func (a *Area) ShowPINResetNotices() {
-	resets := a.Device.TakePINResetNotices()
-	if len(resets) == 0 || a.Shell.Options.ShowProjectorView || a.Agenda.Meetings().Me.IsProjector { // nobody could dismiss it there
+func ShowPINResetNotices(env shell.Env) {
+	resets := env.Device.TakePINResetNotices()
+	if len(resets) == 0 || env.Shell.Options.ShowProjectorView || env.Agenda.Meetings().Me.IsProjector { // nobody could dismiss it there
 		return
 	}
 
@@ -149,11 +148,11 @@ func (a *Area) ShowPINResetNotices() {
 		YesLabel: i18n.T("signin.change_pin"),
 		NoLabel:  i18n.T("signin.reset_seen"),
 	}, func() {
-		if a.Shell.Stage() == device.StageSignedIn {
-			a.Shell.Push(newChangePINPage(a))
+		if env.Shell.Stage() == device.StageSignedIn {
+			env.Shell.Push(newChangePINPage(env))
 		}
 	})
 
 	popup.OnTappedOutside = func() {} // a stray tap must not dismiss it
-	popup.ShowOn(a.Shell.Window.Canvas())
+	popup.ShowOn(env.Shell.Window.Canvas())
 }

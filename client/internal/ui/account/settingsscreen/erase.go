@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -18,21 +19,27 @@ import (
 
 // erasePage lets a user erase a file that they uploaded by mistake. Room secretaries do that in the administration.
 type erasePage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	scroll   *widget.Scroll
 	search   *input.TextField
 	files    pane.Remote[protocol.ErasableFiles]
 	erasures pane.Remote[protocol.Erasures]
+	model    eraseModel
 }
 
-func (a *Area) openErasePage() {
-	v := &erasePage{Area: a, scroll: pane.NewScroll(), search: input.NewSearchField("erase.find")}
+type eraseModel struct {
+	filesRevision, erasuresRevision int
+	status                          agenda.Status
+}
+
+func openErasePage(env shell.Env) {
+	v := &erasePage{Env: env, scroll: pane.NewScroll(), search: input.NewSearchField("erase.find")}
 	v.search.OnSubmitted = func(string) { v.findFiles() }
-	v.search.OnCancelled = a.Shell.Pop
+	v.search.OnCancelled = env.Shell.Pop
 	v.findFiles()
-	v.erasures.Load(a.Shell.Host, protocol.ListErasures.At(), nil)
-	a.Shell.Push(v)
+	v.erasures.Load(env.Shell.Host, protocol.ListErasures.At(), nil)
+	env.Shell.Push(v)
 }
 
 func (v *erasePage) findFiles() {
@@ -42,7 +49,8 @@ func (v *erasePage) findFiles() {
 func (v *erasePage) Title() string { return i18n.T("erase.own_title") }
 
 func (v *erasePage) Model() any {
-	return []any{v.files.Revision, v.erasures.Revision, v.Agenda.Meetings().Status}
+	v.model = eraseModel{filesRevision: v.files.Revision, erasuresRevision: v.erasures.Revision, status: v.Agenda.Meetings().Status}
+	return v.model
 }
 
 func (v *erasePage) Draw() fyne.CanvasObject {
@@ -83,7 +91,7 @@ func (v *erasePage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewCard(data, action))
 	}
 
-	return v.Shell.ListPage(widget.PageHeader{Title: v.Title()}, v.Agenda.Meetings().Status, v.scroll, objects...)
+	return v.Shell.ListPage(widget.PageHeader{Title: v.Title()}, v.model.status, v.scroll, objects...)
 }
 
 // actionOf returns what a tap on an erasure does, or nil.

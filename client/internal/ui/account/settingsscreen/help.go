@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/account/guide"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/account/guideview"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -20,18 +21,24 @@ import (
 
 // helpPage lists the user guides, quick tips for each role and the keyboard shortcuts.
 type helpPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	scroll *widget.Scroll
 }
 
-// OpenHelp shows the help, unless it is already shown.
-func (a *Area) OpenHelp() {
-	switch a.Shell.TopView().(type) {
+var _ = shell.Handle(openHelp)
+
+// openHelp shows the help, unless it is already shown.
+func openHelp(env shell.Env, _ route.Help) {
+	if env.Shell.Options.ShowProjectorView || env.Agenda.CurrentUser().IsProjector {
+		return
+	}
+
+	switch env.Shell.TopView().(type) {
 	case *helpPage, *guidePage:
 		return
 	}
-	a.Shell.Push(&helpPage{Area: a, scroll: pane.NewScroll()})
+	env.Shell.Push(&helpPage{Env: env, scroll: pane.NewScroll()})
 }
 
 // helpTranslationKeysByRole maps each role to the translation keys of its help text.
@@ -69,12 +76,7 @@ var keyboardShortcutHelpRows = [][2]string{
 	{"F1 ?", "help.key_help"},
 }
 
-type helpModel struct {
-	Roles    []string
-	Language i18n.Language
-}
-
-func (v *helpPage) Model() any { return helpModel{v.roles(), i18n.CurrentLanguage()} }
+func (v *helpPage) Model() any { return v.roles() }
 
 // roles returns the user's roles across all meetings, starting with the roles that everybody has.
 func (v *helpPage) roles() []string {
@@ -133,7 +135,7 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 	for _, g := range guide.All(append(first, guide.DelegateGuideFile, guide.SignIn)...) {
 		card := widget.NewCard(
 			widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, ShowChevron: true},
-			func() { v.openGuide(guide.Link{File: g.File}) },
+			func() { openGuide(v.Env, guide.Link{File: g.File}) },
 		)
 		card.OnFocus(func() { v.scroll.ScrollIntoView(card) })
 		out = append(out, card)
@@ -173,18 +175,18 @@ func (v *helpPage) shortcutSection() []fyne.CanvasObject {
 // guidePage shows one user guide. It reuses the guide's widgets across redraws, so that the scroll position is
 // unchanged when the user goes back to the guide.
 type guidePage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	view *guideview.View
 }
 
-func (a *Area) openGuide(link guide.Link) {
-	view := guideview.New(link, a.openGuide)
-	a.Shell.Push(&guidePage{Area: a, view: view})
-	view.LoadPictures(a.Shell.ScreenHost())
+func openGuide(env shell.Env, link guide.Link) {
+	view := guideview.New(link, func(link guide.Link) { openGuide(env, link) })
+	env.Shell.Push(&guidePage{Env: env, view: view})
+	view.LoadPictures(env.Shell.ScreenHost())
 }
 
-func (v *guidePage) Model() any { return i18n.CurrentLanguage() }
+func (v *guidePage) Model() any { return nil }
 
 func (v *guidePage) Title() string { return i18n.T("help.inside") }
 

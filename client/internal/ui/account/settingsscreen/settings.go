@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -18,10 +19,17 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
+var _ = shell.Handle(openSettings)
+
+// openSettings shows the settings.
+func openSettings(env shell.Env, _ route.Settings) {
+	env.Shell.Push(&settingsPage{Env: env, scroll: pane.NewScroll()})
+}
+
 // settingsPage shows the signed-in user and the display settings.
 type settingsPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	scroll      *widget.Scroll
 	currentUser device.PersonRow
 	roomName    string
@@ -95,7 +103,7 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	if v.currentUser.ID == "" { // there is no account menu yet
 		objects = append(objects, widget.NewWrappingRow(
 			theme.Gap,
-			widget.NewButton(i18n.T("help.inside"), widget.ButtonTinted, v.OpenHelp).WithIcon(icons.Info),
+			widget.NewButton(i18n.T("help.inside"), widget.ButtonTinted, func() { v.Shell.Go(route.Help{}) }).WithIcon(icons.Info),
 		))
 	}
 
@@ -164,7 +172,7 @@ func (v *settingsPage) themeChoice() fyne.CanvasObject {
 }
 
 // OpenAccountMenu shows the actions that concern the signed-in user.
-func (a *Area) OpenAccountMenu() {
+func OpenAccountMenu(env shell.Env) {
 	var items []widget.MenuItem
 	add := func(icon icons.Name, key string, run func()) {
 		if run != nil {
@@ -172,24 +180,24 @@ func (a *Area) OpenAccountMenu() {
 		}
 	}
 
-	add(icons.Settings, "common.settings", a.Open)
-	add(icons.Info, "help.inside", a.OpenHelp)
-	add(icons.KeyRound, "signin.change_pin", func() { a.Shell.Push(newChangePINPage(a)) })
+	add(icons.Settings, "common.settings", func() { env.Shell.Go(route.Settings{}) })
+	add(icons.Info, "help.inside", func() { env.Shell.Go(route.Help{}) })
+	add(icons.KeyRound, "signin.change_pin", func() { env.Shell.Push(newChangePINPage(env)) })
 
-	if me := a.Agenda.Meetings().Me; !me.IsOutsider {
-		add(icons.ShieldCheck, "bindings.title", a.OpenBindings)
-		add(icons.Download, "export.all", a.OpenExports)
+	if me := env.Agenda.Meetings().Me; !me.IsOutsider {
+		add(icons.ShieldCheck, "bindings.title", func() { env.Shell.Go(route.SigningKeys{}) })
+		add(icons.Download, "export.all", func() { env.Shell.Go(route.Exports{}) })
 		if !me.Has(roster.Secretary) {
-			add(icons.Trash2, "erase.own_title", a.openErasePage)
+			add(icons.Trash2, "erase.own_title", func() { openErasePage(env) })
 		}
 	}
 
-	add(icons.MapPin, "join.other_room", a.Shell.LeaveRoomAction())
-	add(icons.LogOut, "signin.sign_out", a.confirmSignOut)
-	widget.ShowMenu(a.Shell.Window.Canvas(), items...)
+	add(icons.MapPin, "join.other_room", env.Shell.LeaveRoomAction())
+	add(icons.LogOut, "signin.sign_out", func() { confirmSignOut(env) })
+	widget.ShowMenu(env.Shell.Window.Canvas(), items...)
 }
 
-func (a *Area) confirmSignOut() {
+func confirmSignOut(env shell.Env) {
 	q := widget.Confirmation{
 		Title:       i18n.T("signin.sign_out_ask"),
 		HelpText:    i18n.T("signin.sign_out_help"),
@@ -197,23 +205,23 @@ func (a *Area) confirmSignOut() {
 		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
-	if lines := a.unsentDataWarnings(); len(lines) > 0 {
+	if lines := unsentDataWarnings(env); len(lines) > 0 {
 		q.Title = i18n.T("signin.unsent_ask")
 		q.HelpText = strings.Join(lines, "\n")
 		q.YesLabel = i18n.T("signin.unsent_out")
 		q.NoLabel = i18n.T("signin.unsent_stay")
 	}
 
-	a.Shell.Confirm(q, func() {
-		a.Device.SignOut()
-		a.Shell.Update()
+	env.Shell.Confirm(q, func() {
+		env.Device.SignOut()
+		env.Shell.Update()
 	})
 }
 
 // unsentDataWarnings describes the data that has not reached the server and what signing out does to it. It returns
 // nil if everything is sent.
-func (a *Area) unsentDataWarnings() (lines []string) {
-	u := a.Votes.CountUnsent()
+func unsentDataWarnings(env shell.Env) (lines []string) {
+	u := env.Votes.CountUnsent()
 	if u.BallotCount > 0 {
 		lines = append(lines, i18n.N("signin.unsent_ballots", u.BallotCount))
 	}
@@ -223,11 +231,11 @@ func (a *Area) unsentDataWarnings() (lines []string) {
 	if len(lines) > 0 {
 		lines = append(lines, i18n.T("signin.unsent_help"))
 	}
-	if a.Tasks.HasWaitingStep() {
+	if env.Tasks.HasWaitingStep() {
 		lines = append(lines, i18n.T("signin.unsent_report"))
 	}
 
-	if a.Shell.HasUnsentBallot() {
+	if env.Shell.HasUnsentBallot() {
 		lines = append(lines, i18n.T("signin.unsent_draft"))
 	}
 
@@ -235,6 +243,6 @@ func (a *Area) unsentDataWarnings() (lines []string) {
 }
 
 // SettingsButton returns the button that opens the settings before sign-in.
-func (a *Area) SettingsButton() fyne.CanvasObject {
-	return widget.NewIconButton(icons.Settings, i18n.T("common.settings"), a.Open).WithLabelBeside()
+func SettingsButton(env shell.Env) fyne.CanvasObject {
+	return widget.NewIconButton(icons.Settings, i18n.T("common.settings"), func() { env.Shell.Go(route.Settings{}) }).WithLabelBeside()
 }

@@ -6,6 +6,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/account/settingsscreen"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -15,10 +16,13 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
+// NewJoinPage returns the screen for choosing a room.
+func NewJoinPage(env shell.Env) pane.View { return &joinPage{Env: env, scroll: pane.NewScroll()} }
+
 // joinPage is the screen for choosing a room (server).
 type joinPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	roomsView                 device.RoomsView
 	lastChosenRoomIDOrAddress string // key or address of the room chosen last
 	scroll                    *widget.Scroll
@@ -63,7 +67,7 @@ func (j *joinPage) showsServerKeyWarning() bool {
 }
 
 func (j *joinPage) Draw() fyne.CanvasObject {
-	top := widget.NewTopBar("", nil, i18n.T("app.title"), j.languageButton(), j.SettingsButton())
+	top := widget.NewTopBar("", nil, i18n.T("app.title"), languageButton(j.Env), settingsscreen.SettingsButton(j.Env))
 	if j.showsServerKeyWarning() {
 		return widget.NewTopMiddleBottomLayout(top, j.drawServerKeyWarning(), nil)
 	}
@@ -228,14 +232,14 @@ func (j *joinPage) confirmForgetRoom(key string) {
 
 // languageButton returns the button that switches between Vietnamese and English. Its label is written in the language
 // that it switches to.
-func (a *Area) languageButton() fyne.CanvasObject {
+func languageButton(env shell.Env) fyne.CanvasObject {
 	return widget.NewIconButton(icons.Languages, i18n.T("language.switch"), func() {
-		p := a.Shell.Preferences()
+		p := env.Shell.Preferences()
 		if i18n.CurrentLanguage() == i18n.English {
 			p.Language = i18n.Vietnamese
 		} else {
 			p.Language = i18n.English
 		}
-		a.Shell.SetPreferences(p)
+		env.Shell.SetPreferences(p)
 	}).WithLabelBeside()
 }

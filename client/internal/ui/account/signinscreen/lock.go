@@ -13,8 +13,8 @@ import (
 
 // lockPage asks the signed-in user for the PIN after the device has been idle.
 type lockPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	view         device.LockView
 	scroll       *widget.Scroll
 	pinPad       *input.PINPad
@@ -23,8 +23,8 @@ type lockPage struct {
 }
 
 // NewLockPage returns the screen of the idle lock.
-func (a *Area) NewLockPage() shell.View {
-	v := &lockPage{Area: a, scroll: pane.NewScroll(), usesPassword: a.Device.IdleLock().HasPassword}
+func NewLockPage(env shell.Env) pane.View {
+	v := &lockPage{Env: env, scroll: pane.NewScroll(), usesPassword: env.Device.IdleLock().HasPassword}
 	v.pinPad = input.NewPINPad(v.unlock)
 	return v
 }
@@ -87,5 +87,5 @@ func (v *lockPage) Draw() fyne.CanvasObject {
 	})
 
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar("", nil, v.Title(), signOut),
-		pane.FillScrollWithColumn(v.scroll, formWidth, append(objects, v.secretKindButton(&v.usesPassword))...), nil)
+		pane.FillScrollWithColumn(v.scroll, formWidth, append(objects, secretKindButton(v.Env, &v.usesPassword))...), nil)
 }

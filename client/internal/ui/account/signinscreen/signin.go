@@ -9,6 +9,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/account/settingsscreen"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -26,10 +27,16 @@ const formWidth = 420
 // maxNamesListed is the maximum number of names in the sign-in list. A user whose name is not shown must search for it.
 const maxNamesListed = 80
 
+// NewSignInPage returns the screen for choosing a name and entering the PIN.
+func NewSignInPage(env shell.Env) pane.View {
+	return &signInPage{Env: env, scroll: pane.NewScroll(), namesScroll: pane.NewScroll()}
+}
+
 // signInPage is the screen on which the user picks their name and enters the PIN. For a room that is new to the
 // device, it first asks to verify the key fingerprint.
 type signInPage struct {
-	*Area
+	pane.BaseView
+	shell.Env
 	signInView            device.SignInView
 	selectedPersonID      meeting.PersonID
 	isLastUserPreselected bool         // the last user has been preselected
@@ -192,7 +199,7 @@ func (v *signInPage) TypedRune(r rune) {
 }
 
 func (v *signInPage) Draw() fyne.CanvasObject {
-	settings := v.SettingsButton()
+	settings := settingsscreen.SettingsButton(v.Env)
 	if v.signInView.IsFirstVisit {
 		top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
 		return widget.NewTopMiddleBottomLayout(top, v.drawFingerprintCheck(), nil)
@@ -367,7 +374,7 @@ func (v *signInPage) drawPINEntry(p device.PersonRow) fyne.CanvasObject {
 	objects = append(objects, v.errorBanner()...)
 	objects = append(objects, v.withOfficeAccount(p, widget.MaxWidth(340, v.pinPad)), v.drawSharedDeviceChoice())
 	if !v.office.chosen {
-		objects = append(objects, v.secretKindButton(&v.usesPassword))
+		objects = append(objects, secretKindButton(v.Env, &v.usesPassword))
 	}
 
 	return pane.FillScrollWithColumn(v.scroll, formWidth, objects...)

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/discovery"
 	"phonghop/shared/protocol"
 )
@@ -82,7 +83,7 @@ func mainButton(label string, busy bool, onTapped func()) fyne.CanvasObject {
 
 // secretKindButton switches between the PIN pad and the password field. Everybody gets it, because the device must not
 // know who is an administrator before the sign-in.
-func (a *Area) secretKindButton(usesPassword *bool) fyne.CanvasObject {
+func secretKindButton(env shell.Env, usesPassword *bool) fyne.CanvasObject {
 	label := i18n.T("signin.use_password")
 	if *usesPassword {
 		label = i18n.T("signin.use_pin")
@@ -90,8 +91,8 @@ func (a *Area) secretKindButton(usesPassword *bool) fyne.CanvasObject {
 
 	return widget.NewButton(label, widget.ButtonTinted, func() {
 		*usesPassword = !*usesPassword
-		a.Shell.Window.Canvas().Unfocus()
-		a.Shell.Redraw()
+		env.Shell.Window.Canvas().Unfocus()
+		env.Shell.Redraw()
 	})
 }
 
@@ -131,7 +132,7 @@ func (v *signInPage) drawPasswordEntry(p device.PersonRow) fyne.CanvasObject {
 	return pane.FillScrollWithColumn(v.scroll, formWidth, slices.Concat(
 		[]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading.Centered())}, refusalBanner(v.signInView.ErrorCode, true),
 		v.form.build(input.NewPasswordField, []string{i18n.T("signin.password")}, v.signInView.Busy, v.submitSecret),
-		[]fyne.CanvasObject{v.drawSharedDeviceChoice(), v.secretKindButton(&v.usesPassword)})...)
+		[]fyne.CanvasObject{v.drawSharedDeviceChoice(), secretKindButton(v.Env, &v.usesPassword)})...)
 }
 
 func (v *signInPage) cancelStep() {

@@ -9,16 +9,11 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/admin/emblem"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/admin/roomadmin"
 	"phonghop/client/internal/ui/admin/rules"
 	"phonghop/client/internal/ui/admin/section"
-	"phonghop/client/internal/ui/admin/securityprofile"
-	"phonghop/client/internal/ui/admin/serverstatus"
-	"phonghop/client/internal/ui/admin/templates"
 	"phonghop/client/internal/ui/admin/units"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -26,52 +21,24 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 )
 
-// Services holds the feature services that the sections use.
-type Services struct {
-	Agenda interface {
-		Meetings() agenda.MeetingsView
-		DismissRestoreReport()
-	}
-	Device interface {
-		pane.Sender
-		JoinInfo() device.RoomJoinDetails
-	}
-	Drafts pane.DraftStore
-	// admin.RoomService implements the remaining fields.
-	Room      roomadmin.RoomAdmin
-	Units     units.Service
-	Rules     rules.Service
-	Emblem    emblem.Service
-	Server    serverstatus.Service
-	Security  securityprofile.Service
-	Templates templates.Service
-}
-
-// Links connects the screen to the device and to the rest of the app.
-type Links struct {
-	// OpenMeeting opens a meeting's page.
-	OpenMeeting func(meetingID string)
-	// OpenRegister opens the register of official documents.
-	OpenRegister func()
-	// Save and Print are those of pane.Host, and may be nil.
-	Save, Print func(name string, data []byte, done func(error))
-	// These functions let the user choose files.
-	PickWorkbook, PickEmblem, PickTemplate, PickTrustFiles func(onChosen func([]desk.File))
-}
+var _ = shell.Handle(func(env shell.Env, r route.Administration) {
+	env.Shell.EnterPlace(shell.PlaceAdministration, func() { openScreen(env, r.Section) })
+})
 
 // Lengths at 100 % scale. In less than minWidthForList, a section is a page over the list.
 const listWidth, minWidthForList = 214, 760
 
 // Screen is the administration. All methods must be called on the main goroutine.
 type Screen struct {
-	host     *pane.Host
-	services Services
-	links    Links
-	room     *roomadmin.Pages
-	units    *units.Pages
-	rules    *rules.Pages
+	pane.BaseView
+	env   shell.Env
+	host  *pane.Host
+	room  *roomadmin.Pages
+	units *units.Pages
+	rules *rules.Pages
 
 	tab  tab
 	view *section.View // nil while it is being created, and if the user has no section
@@ -80,43 +47,41 @@ type Screen struct {
 
 	list, header, banners *pane.Component
 	body, page, base      *fyne.Container
+	besideList            *fyne.Container // holds page, unless isOverList
 }
 
-// New creates the screen with the section or tab that id names; see Show. The caller must call Close.
-func New(stack *pane.Stack, services Services, links Links, id string) *Screen {
+// openScreen shows the screen with the section or tab that id names; see Show.
+func openScreen(env shell.Env, id string) {
 	s := &Screen{
-		services: services,
-		links:    links,
-		list:     pane.NewSpaceFillingComponent(),
-		header:   pane.NewComponent(),
-		banners:  pane.NewComponent(),
-		body:     container.New(pane.FillLayout{}),
+		env:     env,
+		host:    deskui.NewPrintingHost(env),
+		list:    pane.NewSpaceFillingComponent(),
+		header:  pane.NewComponent(),
+		banners: pane.NewComponent(),
+		body:    container.New(pane.FillLayout{}),
 	}
 
-	s.host = pane.NewHost(services.Device, services.Drafts, s.Refresh)
-	s.host.Stack = stack
-	s.host.Save = links.Save
-	s.host.Print = links.Print
-	s.room = roomadmin.New(s.host, roomadmin.Services{Agenda: services.Agenda, RoomAdmin: services.Room})
-	s.units = units.New(s.host, services.Units, units.Links{
-		AddPeople:    s.room.AddPeople,
-		OpenMeeting:  links.OpenMeeting,
-		PickWorkbook: links.PickWorkbook,
-	})
+	s.room = roomadmin.New(env, s.host)
+	s.units = units.New(env, s.host, s.room)
+	s.rules = rules.New(s.host, env.RoomAdmin)
 
-	s.rules = rules.New(s.host, services.Rules)
 	s.page = widget.NewTopMiddleBottomLayout(s.header.Object(), s.body, s.banners.Object())
-	s.base = container.New(splitLayout{s: s}, s.list.Object(), container.NewStack(s.page), widget.Divider())
-	stack.SetBase(func() fyne.CanvasObject { return s.base })
+	s.besideList = container.NewStack(s.page)
+	s.base = container.New(splitLayout{s: s}, s.list.Object(), s.besideList, widget.Divider())
+	env.Shell.Push(s)
 
 	if id == "" {
 		s.load(s.allowedTabs().find(""))
 	} else {
 		s.Show(id)
 	}
-
-	return s
 }
+
+// Title implements pane.View.
+func (*Screen) Title() string { return i18n.T("admin.title") }
+
+// Draw implements pane.View.
+func (s *Screen) Draw() fyne.CanvasObject { return s.base }
 
 // Close saves the valid input of an open form, and makes the screen ignore later responses.
 func (s *Screen) Close() { s.host.Close() }
@@ -144,18 +109,18 @@ func (s *Screen) open(t tab) {
 	}
 
 	s.host.Stack.Clear()
-	s.isOverList = s.isNarrow() && s.hasList()
-	if s.isOverList {
-		s.host.Stack.Push(pane.Page{Object: s.page, OnBack: s.backToList})
+	if s.isNarrow() && s.hasList() {
+		s.isOverList = true
+		s.besideList.Objects = nil
+		s.host.Push(sectionPage{s})
 	}
 
 	s.load(t)
 }
 
 func (s *Screen) backToList() {
-	s.isOverList = false
 	s.host.Back()
-	s.Refresh()
+	s.host.Refresh()
 }
 
 // load creates a tab's view, which then requests its data.
@@ -171,7 +136,7 @@ func (s *Screen) load(t tab) {
 		s.body.Objects = []fyne.CanvasObject{view.Object()}
 	}
 
-	s.Refresh()
+	s.host.Refresh()
 	s.page.Refresh()
 }
 
@@ -183,22 +148,28 @@ func (s *Screen) isNarrow() bool {
 
 func (s *Screen) hasList() bool { return len(s.allowedTabs().sections()) > 1 }
 
-func (s *Screen) access() access { return accessOf(s.services.Agenda.Meetings()) }
+func (s *Screen) access() access { return accessOf(s.env.Agenda.Meetings()) }
 
 func (s *Screen) allowedTabs() tabList { return allTabs().allowedFor(s.access()) }
 
-// Refresh shows the current state of the services. Call it after every change of models, language or theme.
-func (s *Screen) Refresh() {
-	if s.view == nil {
-		return
-	}
+// listModel is the list of sections.
+type listModel struct {
+	sectionIDs  []string // the first tab of each
+	selectedKey string
+	isNarrow    bool
+}
 
-	meetings := s.services.Agenda.Meetings()
+// Model implements pane.View. It updates the list, the header and the section.
+func (s *Screen) Model() any {
+	meetings := s.env.Agenda.Meetings()
 	allowed := allTabs().allowedFor(accessOf(meetings))
-	if t := allowed.find(s.tab.id); t.id != s.tab.id { // the user has lost a role
+	if t := allowed.find(s.tab.id); s.view != nil && t.id != s.tab.id { // the user has lost a role
 		s.view = nil
 		s.open(t)
-		return
+	}
+
+	if s.view == nil {
+		return nil
 	}
 
 	s.view.Refresh()
@@ -209,14 +180,12 @@ func (s *Screen) Refresh() {
 		s.page.Refresh()
 	}
 
-	sections := allowed.sections()
-	if s.list.RebuildIfChanged([]any{sections.ids(), s.tab.sectionKey, s.isNarrow()}, func() fyne.CanvasObject {
-		return s.buildList(sections)
-	}) {
+	list := listModel{sectionIDs: allowed.sections().ids(), selectedKey: s.tab.sectionKey, isNarrow: s.isNarrow()}
+	if s.list.RebuildIfChanged(list, func() fyne.CanvasObject { return s.buildList(list) }) {
 		s.base.Refresh()
 	}
 
-	s.host.Stack.Refresh()
+	return nil
 }
 
 func (s *Screen) refreshHeader(siblings tabList) bool {
@@ -238,20 +207,20 @@ func (s *Screen) refreshHeader(siblings tabList) bool {
 	return s.view.RefreshHeader(s.header, h)
 }
 
-func (s *Screen) buildList(sections tabList) fyne.CanvasObject {
-	isNarrow := s.isNarrow()
+func (s *Screen) buildList(m listModel) fyne.CanvasObject {
 	column := widget.Column(2)
-	for _, t := range sections {
+	for _, id := range m.sectionIDs {
+		t := allTabs().find(id)
 		data := widget.CardData{
 			Title:       i18n.T(t.sectionKey),
-			Compact:     !isNarrow,
-			ShowChevron: isNarrow,
-			Selected:    !isNarrow && t.sectionKey == s.tab.sectionKey,
+			Compact:     !m.isNarrow,
+			ShowChevron: m.isNarrow,
+			Selected:    !m.isNarrow && t.sectionKey == m.selectedKey,
 		}
 		column.Objects = append(column.Objects, widget.NewCard(data, func() { s.open(t) }))
 	}
 
-	if isNarrow {
+	if m.isNarrow {
 		header := widget.PageHeader{Title: i18n.T("admin.title"), IsCompact: true}.Build(nil)
 		return widget.NewTopMiddleBottomLayout(header, pane.ScrollColumn(column.Objects...), nil)
 	}
@@ -284,36 +253,46 @@ func (l splitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	}
 }
 
-// isViewOnTop reports whether no panel or page covers the section.
-func (s *Screen) isViewOnTop() bool {
-	if s.view == nil {
-		return false
-	}
-	top := s.host.Stack.Top().Object
-	return top == s.page || (top == s.base && s.base.Objects[1].Visible())
+// isSectionShown is false while a narrow window shows only the list.
+func (s *Screen) isSectionShown() bool {
+	return s.view != nil && (s.isOverList || s.besideList.Visible())
 }
 
 // Undo implements shell.UndoRedoHandler.
 func (s *Screen) Undo() {
-	if s.isViewOnTop() {
+	if s.isSectionShown() {
 		render.CallIfSet(s.view.Undo)
-	} else {
-		render.CallIfSet(s.host.Stack.Top().Undo)
 	}
 }
 
 // Redo implements shell.UndoRedoHandler.
 func (s *Screen) Redo() {
-	if s.isViewOnTop() {
+	if s.isSectionShown() {
 		render.CallIfSet(s.view.Redo)
-	} else {
-		render.CallIfSet(s.host.Stack.Top().Redo)
 	}
 }
 
 // StartSearch implements shell.SearchShortcutHandler.
 func (s *Screen) StartSearch() {
-	if s.isViewOnTop() && s.view.Register != nil {
+	if s.isSectionShown() && s.view.Register != nil {
 		s.view.Register.StartSearch()
 	}
+}
+
+// sectionPage is the open section as a page over the list, in a narrow window. It has the shortcuts of the screen, which updates it.
+type sectionPage struct{ *Screen }
+
+func (sectionPage) Model() any { return nil }
+
+func (p sectionPage) Draw() fyne.CanvasObject { return p.page }
+
+func (p sectionPage) Back() bool {
+	p.backToList()
+	return true
+}
+
+func (p sectionPage) Close() {
+	p.isOverList = false
+	p.besideList.Objects = []fyne.CanvasObject{p.page}
+	p.base.Refresh()
 }

@@ -36,7 +36,13 @@ type overview struct {
 	backups   pane.Remote[protocol.Backups]
 	actionErr error
 
+	shown overviewModel
+}
+
+type overviewModel struct {
 	rows []row
+	join device.RoomJoinDetails
+	err  error
 }
 
 // Lengths at 100 % scale.
@@ -66,7 +72,7 @@ func (o *overview) fetch() {
 	o.devices.Load(o.host, protocol.ListDevices.At(), nil)
 	o.security.Load(o.host, protocol.GetSecurity.At(), nil)
 	o.backups.Load(o.host, protocol.GetBackups.At(), nil)
-	o.Refresh()
+	o.host.Refresh()
 }
 
 func loaded[T any](r *pane.Remote[T]) *T {
@@ -86,9 +92,9 @@ func (o *overview) model() any {
 		o.fetch()
 	}
 
-	meetings := o.services.Agenda.Meetings()
-	structure := o.services.Units.Org()
-	o.rows = checklist(facts{
+	meetings := o.env.Agenda.Meetings()
+	structure := o.env.RoomAdmin.Org()
+	rows := checklist(facts{
 		isAdministrator: meetings.CanAdminister,
 		alerts:          meetings.Maintenance,
 		room:            structure.Room,
@@ -100,31 +106,33 @@ func (o *overview) model() any {
 		backups:         loaded(&o.backups),
 	})
 
-	return []any{o.rows, o.services.Device.JoinInfo(), device.ErrorCode(o.err())}
+	o.shown = overviewModel{rows: rows, join: o.env.Device.JoinInfo(), err: o.err()}
+	return o.shown
 }
 
 func (o *overview) build() []fyne.CanvasObject {
+	m := o.shown
 	main := widget.Column(8)
-	if err := o.err(); err != nil {
-		main.Add(widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil))
+	if m.err != nil {
+		main.Add(widget.NewBanner(widget.BannerError, i18n.ErrorMessage(m.err), "", nil))
 	}
 
-	open := len(slices.DeleteFunc(slices.Clone(o.rows), func(r row) bool { return r.state == good }))
+	open := len(slices.DeleteFunc(slices.Clone(m.rows), func(r row) bool { return r.state == good }))
 	if open > 0 {
 		main.Add(widget.Column(
 			8,
 			section.Heading(i18n.JoinWithDots(i18n.T("admin.to_do"), i18n.FormatNumber(open))),
-			o.buildRows(o.rows[:open]),
+			o.buildRows(m.rows[:open]),
 			widget.Column(0),
 		))
 	}
 
-	if open < len(o.rows) {
+	if open < len(m.rows) {
 		heading := section.Heading(i18n.T("admin.working"))
-		main.Add(widget.Column(8, heading, o.buildRows(o.rows[open:])))
+		main.Add(widget.Column(8, heading, o.buildRows(m.rows[open:])))
 	}
 
-	return []fyne.CanvasObject{pane.WithSideColumn(main, o.buildJoinCard(), minChecklistWidth, joinWidth)}
+	return []fyne.CanvasObject{pane.WithSideColumn(main, o.buildJoinCard(m.join), minChecklistWidth, joinWidth)}
 }
 
 func (o *overview) buildRows(rows []row) fyne.CanvasObject {
@@ -140,8 +148,7 @@ func (o *overview) buildRows(rows []row) fyne.CanvasObject {
 	return section.StatusList(out...)
 }
 
-func (o *overview) buildJoinCard() fyne.CanvasObject {
-	join := o.services.Device.JoinInfo()
+func (o *overview) buildJoinCard(join device.RoomJoinDetails) fyne.CanvasObject {
 	card := widget.Column(8)
 	if code, err := discovery.QRImage(join.QRLink, 4); err == nil && join.QRLink != "" {
 		picture := &canvas.Image{Image: code, FillMode: canvas.ImageFillContain, ScaleMode: canvas.ImageScalePixels}
@@ -153,18 +160,16 @@ func (o *overview) buildJoinCard() fyne.CanvasObject {
 	if join.KeyCode != "" { // a browser does not learn it
 		card.Add(widget.NewText(i18n.T("admin.room_code", join.KeyCode), widget.StyleSecondary.Centered()))
 	}
-	if o.host.Print != nil || o.host.Save != nil {
-		card.Add(section.Button("admin.print_instructions", icons.QRCode, o.printInstructions))
-	}
+	card.Add(section.Button("admin.print_instructions", icons.QRCode, o.printInstructions))
 
 	return widget.Column(8, section.Heading(i18n.T("admin.connect")), widget.NewPanel(card))
 }
 
 func (o *overview) printInstructions() {
-	address := strings.TrimPrefix(o.services.Device.JoinInfo().URL, "https://")
+	address := strings.TrimPrefix(o.env.Device.JoinInfo().URL, "https://")
 	section.Print(o.host, protocol.GetJoinSheet.At().Query("address", address), func(err error) {
 		o.actionErr = err
-		o.Refresh()
+		o.host.Refresh()
 	})
 }
 
@@ -192,11 +197,11 @@ func (o *overview) apply(r row) {
 	case readSignIns:
 		o.showLog(auditlog.Filter{OnlyRefused: true})
 	case uploadCertificate:
-		if page, err := url.Parse(o.services.Device.JoinInfo().URL + "/certificate"); err == nil {
+		if page, err := url.Parse(o.env.Device.JoinInfo().URL + "/certificate"); err == nil {
 			_ = fyne.CurrentApp().OpenURL(page) // the browser reports its own errors
 		}
 	case dismissRestore:
-		o.services.Agenda.DismissRestoreReport()
+		o.env.Agenda.DismissRestoreReport()
 	case checkClock:
 		o.openClock()
 	case readAdvice:
@@ -220,17 +225,17 @@ func (o *overview) openReport(title, text string) {
 		button.SetIcon(icons.Check)
 	})
 	page := pane.FormLayout(title, o.host.Back, widget.DialogButtons(button), pane.Paragraphs(text, widget.StyleBody))
-	o.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
+	o.host.Push(&pane.Page{Object: page, IsPanel: true})
 }
 
 // openClock lets the administrator compare the room's time with the device's, and confirm or correct it.
 func (o *overview) openClock() {
-	alert := o.services.Agenda.Meetings().Maintenance.Clock
+	alert := o.env.Agenda.Meetings().Maintenance.Clock
 	buttons := display.ClockButtons(alert, o.host.Confirm, func(call protocol.Call) {
 		o.host.Back()
 		o.host.Send(call, func(err error) {
 			o.actionErr = err
-			o.Refresh()
+			o.host.Refresh()
 		})
 	})
 
@@ -242,12 +247,12 @@ func (o *overview) openClock() {
 		pane.Paragraphs(text, widget.StyleBody),
 	)
 
-	o.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
+	o.host.Push(&pane.Page{Object: page, IsPanel: true})
 }
 
 // addMembers leads to the members of the Committee, or to the office's setup, which creates that body.
 func (o *overview) addMembers() {
-	office := o.services.Units.Org().Room.Org
+	office := o.env.RoomAdmin.Org().Room.Org
 	switch body := office.IssuingBody(""); {
 	case body.ID != "":
 		o.units.AddMembers(body.ID)

@@ -60,14 +60,14 @@ func allTabs() tabList {
 			sectionKey: "admin.office",
 			labelKey:   "admin.office_names",
 			readers:    administrator,
-			create:     func(s *Screen) view { return s.units.Office(s.room.EditRoomName) },
+			create:     func(s *Screen) view { return s.units.Office() },
 		},
 		{
 			id:         "emblem",
 			sectionKey: "admin.office",
 			labelKey:   "emblem.title",
 			readers:    secretary,
-			create:     func(s *Screen) view { return emblem.New(s.host, s.services.Emblem, s.links.PickEmblem) },
+			create:     func(s *Screen) view { return emblem.New(s.env, s.host) },
 		},
 		{"days-off", "admin.office", "days_off.title", secretary, func(s *Screen) view { return s.rules.DaysOff() }},
 		{"lists", "admin.office", "lists.title", secretary, func(s *Screen) view { return s.room.SuggestionLists() }},
@@ -77,7 +77,7 @@ func allTabs() tabList {
 		{"rules", "bodies.title", "rules.title", secretary, func(s *Screen) view { return s.rules.VotingRules() }},
 		{"halls", "admin.halls", "", secretary, func(s *Screen) view { return s.room.Halls() }},
 		{"templates", "admin.documents", "official.own", secretary, func(s *Screen) view {
-			return s.withRegister(templates.New(s.host, s.services.Templates, s.links.PickTemplate))
+			return s.withRegister(templates.New(s.env, s.host))
 		}},
 		{"documents", "admin.documents", "issuer.title", administrator, func(s *Screen) view { return s.withRegister(s.units.Issuing()) }},
 		{"mail", "admin.mail", "", administrator, func(s *Screen) view { return serverstatus.Mail(s.host) }},
@@ -87,7 +87,7 @@ func allTabs() tabList {
 			sectionKey: "security.title",
 			labelKey:   "security.profile",
 			readers:    administrator,
-			create:     func(s *Screen) view { return securityprofile.Profile(s.host, s.services.Security) },
+			create:     func(s *Screen) view { return securityprofile.Profile(s.host, s.env.RoomAdmin) },
 		},
 		{
 			id:         "lan",
@@ -101,28 +101,28 @@ func allTabs() tabList {
 			sectionKey: "security.title",
 			labelKey:   "trust.title",
 			readers:    administrator,
-			create:     func(s *Screen) view { return serverstatus.Trust(s.host, s.services.Server, s.links.PickTrustFiles) },
+			create:     func(s *Screen) view { return serverstatus.Trust(s.env, s.host) },
 		},
 		{
 			id:         "erasures",
 			sectionKey: "security.title",
 			labelKey:   "erase.title",
 			readers:    administrator | secretary,
-			create:     func(s *Screen) view { return erasefiles.New(s.host, s.services.Units) },
+			create:     func(s *Screen) view { return erasefiles.New(s.host, s.env.RoomAdmin) },
 		},
 		{
 			id:         "devices",
 			sectionKey: "server_status.devices",
 			labelKey:   "admin.signed_in",
 			readers:    administrator,
-			create:     func(s *Screen) view { return serverstatus.Devices(s.host, s.services.Server) },
+			create:     func(s *Screen) view { return serverstatus.Devices(s.host, s.env.RoomAdmin) },
 		},
 		{
 			id:         "approvals",
 			sectionKey: "server_status.devices",
 			labelKey:   "security.approve",
 			readers:    administrator,
-			create:     func(s *Screen) view { return securityprofile.Approvals(s.host, s.services.Security) },
+			create:     func(s *Screen) view { return securityprofile.Approvals(s.host, s.env.RoomAdmin) },
 		},
 		{"log", "admin.log", "audit.title", administrator | auditor, func(s *Screen) view { return s.auditLog(auditlog.Filter{}) }},
 		{"errors", "admin.log", "server_status.log", administrator, func(s *Screen) view { return serverstatus.Log(s.host) }},
@@ -203,7 +203,8 @@ func (s *Screen) withRegister(view *section.View) *section.View {
 			a = own()
 		}
 		if s.access()&secretary != 0 {
-			a.Buttons = append(a.Buttons, section.Action("register.title", icons.FileText, s.links.OpenRegister))
+			open := func() { s.env.Shell.OpenPlace(shell.PlaceDocuments) }
+			a.Buttons = append(a.Buttons, section.Action("register.title", icons.FileText, open))
 		}
 		return a
 	}
@@ -228,18 +229,15 @@ func Sections(v agenda.MeetingsView) (out []shell.Section) {
 }
 
 func (s *Screen) backupSection() *serverstatus.Backups {
-	return &serverstatus.Backups{
-		Host:           s.host,
-		HasUnstoredKey: func() bool { return s.services.Agenda.Meetings().Maintenance.RecoverySheet },
-	}
+	return &serverstatus.Backups{Host: s.host, Agenda: s.env.Agenda}
 }
 
 func (s *Screen) auditLog(filter auditlog.Filter) *section.View {
-	return auditlog.New(s.host, s.services.Room, s.access()&auditor != 0, filter)
+	return auditlog.New(s.host, s.env.RoomAdmin, s.access()&auditor != 0, filter)
 }
 
 func (s *Screen) integrations() *integrations.Pages {
-	return integrations.New(s.host, s.services.Room, func(id, name string) { s.showLog(auditlog.Filter{Person: id, Name: name}) })
+	return integrations.New(s.host, s.env.RoomAdmin, func(id, name string) { s.showLog(auditlog.Filter{Person: id, Name: name}) })
 }
 
 func (s *Screen) showLog(filter auditlog.Filter) {

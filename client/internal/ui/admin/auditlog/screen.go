@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -23,11 +24,6 @@ import (
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
-
-// Service is implemented by admin.RoomService.
-type Service interface {
-	People() admin.PeopleView
-}
 
 // Filter is what the log shows at first. The zero value is all actions.
 type Filter struct {
@@ -69,12 +65,12 @@ var periods = []struct {
 // screen shows the log, newest first. The server searches and filters, so this is no table.Register.
 type screen struct {
 	host    *pane.Host
-	service Service
+	service *admin.RoomService
 	topics  []topic
 
-	topic, period      int // indexes into topics and periods
-	person, name, text string
-	file               string // see Filter
+	choices
+	name, text string
+	file       string // see Filter
 
 	log     pane.Remote[protocol.AuditLog] // the latest page
 	records []protocol.AuditRecord         // of all pages so far
@@ -87,13 +83,19 @@ type screen struct {
 	object          fyne.CanvasObject
 }
 
+// choices is the state of the drop-downs.
+type choices struct {
+	topic, period int // indexes into topics and periods
+	person        string
+}
+
 // New creates the section and requests the newest records. Without isAuditor, it offers only the sign-ins.
-func New(h *pane.Host, service Service, isAuditor bool, first Filter) *section.View {
+func New(h *pane.Host, service *admin.RoomService, isAuditor bool, first Filter) *section.View {
 	s := &screen{
 		host:     h,
 		service:  service,
 		topics:   signInTopics,
-		person:   first.Person,
+		choices:  choices{person: first.Person},
 		name:     first.Name,
 		file:     first.File,
 		search:   input.NewTextField("", ""),
@@ -115,7 +117,7 @@ func New(h *pane.Host, service Service, isAuditor bool, first Filter) *section.V
 	s.fetchNextPage()
 	view := &section.View{Tab: s, Actions: s.actions}
 
-	return view.WithNotices(func() any { return []any{s.log.Value.Forwarding, s.saveErr} }, s.buildErrors)
+	return view.WithNotices(func() any { return s.errorMessages() }, s.buildErrors)
 }
 
 // Object implements pane.Tab.
@@ -123,7 +125,7 @@ func (s *screen) Object() fyne.CanvasObject { return s.object }
 
 // Refresh implements pane.Tab.
 func (s *screen) Refresh() {
-	changed := s.controls.RebuildIfChanged([]any{s.topic, s.period, s.person}, s.buildControls)
+	changed := s.controls.RebuildIfChanged(s.choices, s.buildControls)
 	if s.below.RebuildIfChanged(s.log.Revision, s.fillTable) || changed {
 		s.object.Refresh()
 	}
@@ -138,10 +140,7 @@ func (s *screen) actions() (a section.Actions) {
 		}
 	}
 
-	if s.host.Save != nil {
-		a.Buttons = append(a.Buttons, section.Action("sign_ins.save", icons.Download, s.export))
-	}
-
+	a.Buttons = append(a.Buttons, section.Action("sign_ins.save", icons.Download, s.export))
 	return a
 }
 
@@ -152,7 +151,7 @@ func (s *screen) query() protocol.Request[protocol.AuditLog] {
 		Query("category", t.categories).
 		Query("text", i18n.Join(" ", s.file, s.text)).
 		Flag("refused", t.onlyRefused)
-	return q.Query("from", deskui.FirstOfLastDays(s.host.Now(), periods[s.period].days))
+	return q.Query("from", deskui.FirstOfLastDays(time.Now(), periods[s.period].days))
 }
 
 // reload fetches the first page for the current filters. Each request is itself recorded, so the screen does not search
@@ -268,12 +267,19 @@ func (s *screen) fillTable() fyne.CanvasObject {
 	return widget.WithPadding(10, 12, below)
 }
 
-func (s *screen) buildErrors() (banners []fyne.CanvasObject) {
+func (s *screen) errorMessages() (messages []string) {
 	if f := s.log.Value.Forwarding; f != nil && f.Error != "" {
-		banners = append(banners, widget.NewBanner(widget.BannerError, i18n.T("audit.forwarding_failed", f.Server, f.Error), "", nil))
+		messages = append(messages, i18n.T("audit.forwarding_failed", f.Server, f.Error))
 	}
 	if s.saveErr != nil {
-		banners = append(banners, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.saveErr), "", nil))
+		messages = append(messages, i18n.ErrorMessage(s.saveErr))
+	}
+	return messages
+}
+
+func (s *screen) buildErrors() (banners []fyne.CanvasObject) {
+	for _, message := range s.errorMessages() {
+		banners = append(banners, widget.NewBanner(widget.BannerError, message, "", nil))
 	}
 	return banners
 }
@@ -372,5 +378,5 @@ func (s *screen) openRecord(id string) {
 		r.Hash,
 	)
 
-	s.host.Stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("audit.record", id), s.host.Back, nil, buttons, facts), IsPanel: true})
+	s.host.Push(&pane.Page{Object: pane.FormLayout(i18n.T("audit.record", id), s.host.Back, nil, buttons, facts), IsPanel: true})
 }

@@ -9,38 +9,39 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/admin/section"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 )
-
-// Service is the part of admin.RoomService that this package uses.
-type Service interface {
-	Emblem() []byte
-	SetEmblem(file *desk.File, done func(error))
-}
 
 // previewSize is the side length of the preview at 100 % scale.
 const previewSize = 96
 
 type page struct {
-	host      *pane.Host
-	service   Service
-	pickFiles func(onChosen func([]desk.File))
-	lastErr   error
+	host    *pane.Host
+	service *admin.RoomService
+	files   filepicker.FileDialogs
+	model
 }
 
-// New returns the section. pickFiles lets the user choose an image file.
-func New(host *pane.Host, service Service, pickFiles func(onChosen func([]desk.File))) *section.View {
-	p := &page{host: host, service: service, pickFiles: pickFiles}
-	view := section.NewColumn(func() any { return []any{service.Emblem(), device.ErrorCode(p.lastErr)} }, p.build)
+type model struct {
+	image   []byte // a PNG, or empty
+	lastErr error
+}
+
+// New returns the section.
+func New(env shell.Env, host *pane.Host) *section.View {
+	p := &page{host: host, service: env.RoomAdmin, files: env.Shell.Files.WithExtensions(admin.EmblemExtensions...)}
+	view := section.NewColumn(p.load, p.build)
 	view.Actions = func() section.Actions {
 		a := section.Actions{Next: section.Action("emblem.choose", icons.FolderOpen, p.choose)}
-		if len(service.Emblem()) > 0 {
+		if len(p.service.Emblem()) > 0 {
 			a.Buttons = append(a.Buttons, section.Action("emblem.remove", icons.X, func() { p.set(nil) }))
 		}
 		return a
@@ -49,12 +50,17 @@ func New(host *pane.Host, service Service, pickFiles func(onChosen func([]desk.F
 	return view
 }
 
+func (p *page) load() any {
+	p.image = p.service.Emblem()
+	return p.model
+}
+
 func (p *page) build() (objects []fyne.CanvasObject) {
 	if p.lastErr != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.lastErr), "", nil))
 	}
 
-	img, err := png.Decode(bytes.NewReader(p.service.Emblem()))
+	img, err := png.Decode(bytes.NewReader(p.image))
 	if err != nil {
 		return append(objects, section.Note(i18n.T("emblem.none")+". "+i18n.T("emblem.help")))
 	}
@@ -65,7 +71,7 @@ func (p *page) build() (objects []fyne.CanvasObject) {
 }
 
 func (p *page) choose() {
-	p.pickFiles(func(files []desk.File) {
+	p.files.Pick(false, func(files []desk.File) {
 		if len(files) > 0 {
 			p.host.Lifecycle.RunOnMainThread(func() { p.set(&files[0]) })
 		}

@@ -26,18 +26,15 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Service is implemented by admin.RoomService.
-type Service interface{ Org() admin.OrgView }
-
 type pages struct {
 	host    *pane.Host
-	service Service
+	service *admin.RoomService
 	all     pane.Remote[protocol.Erasures]
 	found   pane.Remote[protocol.ErasableFiles]
 }
 
 // New returns the table of erasures.
-func New(h *pane.Host, service Service) *section.View {
+func New(h *pane.Host, service *admin.RoomService) *section.View {
 	p := &pages{host: h, service: service}
 	p.all.Load(h, protocol.ListErasures.At(), nil)
 	view := section.NewRemoteTable(&p.all, p.list, p.openErasure)
@@ -105,42 +102,46 @@ func (p *pages) find(hash string) (protocol.Erasure, bool) {
 
 // openErasure shows one erasure. The page closes if its request is withdrawn.
 func (p *pages) openErasure(hash string) {
-	p.host.PushPanel(func() (any, bool) {
-		_, ok := p.find(hash)
-		return p.all.Revision, ok
-	}, func() fyne.CanvasObject {
-		e, _ := p.find(hash)
-		objects := []fyne.CanvasObject{
-			widget.NewText(fileName(e), widget.StyleHeading),
-			widget.NewWrappingRow(theme.Gap, widget.NewChip(display.ErasureState(e))),
-			widget.NewText(e.Reason, widget.StyleBody),
-			section.Note(p.requestedBy(e)),
-		}
-		if e.State == protocol.ErasureWaiting {
-			buttons := p.reviewButtons(e)
-			objects = append(objects, placesWarning(e.Places)...)
-			objects = append(objects, section.Note(i18n.T("erase.waiting_help")))
-			return p.layout(i18n.T("erase.title"), buttons, objects...)
-		}
+	p.host.Push(&pane.Page{
+		IsPanel: true,
+		Load: func() (any, bool) {
+			_, ok := p.find(hash)
+			return p.all.Revision, ok
+		},
+		Build: func() fyne.CanvasObject {
+			e, _ := p.find(hash)
+			objects := []fyne.CanvasObject{
+				widget.NewText(fileName(e), widget.StyleHeading),
+				widget.NewWrappingRow(theme.Gap, widget.NewChip(display.ErasureState(e))),
+				widget.NewText(e.Reason, widget.StyleBody),
+				section.Note(p.requestedBy(e)),
+			}
+			if e.State == protocol.ErasureWaiting {
+				buttons := p.reviewButtons(e)
+				objects = append(objects, placesWarning(e.Places)...)
+				objects = append(objects, section.Note(i18n.T("erase.waiting_help")))
+				return p.layout(i18n.T("erase.title"), buttons, objects...)
+			}
 
-		if e.ApprovedBy != "" {
-			approval := i18n.T("erase.approved_by", p.nameOf(e.ApprovedBy))
-			objects = append(objects, section.Note(approval))
-		}
-		if e.State == protocol.ErasureErasing {
-			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("erase.running_help"), "", nil))
-		}
+			if e.ApprovedBy != "" {
+				approval := i18n.T("erase.approved_by", p.nameOf(e.ApprovedBy))
+				objects = append(objects, section.Note(approval))
+			}
+			if e.State == protocol.ErasureErasing {
+				objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("erase.running_help"), "", nil))
+			}
 
-		var buttons []fyne.CanvasObject
-		if e.MayAllowUpload {
-			buttons = append(buttons, widget.NewButton(i18n.T("erase.allow"), widget.ButtonTinted, func() {
-				p.host.Confirm(display.ConfirmNewUpload(fileName(e)), func() {
-					p.all.Load(p.host, protocol.AllowErasedUpload.At(e.Hash), nil)
-				})
-			}))
-		}
+			var buttons []fyne.CanvasObject
+			if e.MayAllowUpload {
+				buttons = append(buttons, widget.NewButton(i18n.T("erase.allow"), widget.ButtonTinted, func() {
+					p.host.Confirm(display.ConfirmNewUpload(fileName(e)), func() {
+						p.all.Load(p.host, protocol.AllowErasedUpload.At(e.Hash), nil)
+					})
+				}))
+			}
 
-		return p.layout(i18n.T("erase.title"), buttons, append(objects, p.backupSection(e)...)...)
+			return p.layout(i18n.T("erase.title"), buttons, append(objects, p.backupSection(e)...)...)
+		},
 	})
 }
 
@@ -202,28 +203,32 @@ func (p *pages) openFileChoice() {
 	field.OnSubmitted = func(string) { search() }
 	search()
 
-	p.host.PushPanel(func() (any, bool) { return p.found.Revision, true }, func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{section.Note(i18n.T("erase.choose_help")),
-			widget.Row(8, 0, field, widget.NewButton(i18n.T("erase.search"), widget.ButtonTinted, search).WithIcon(icons.Search))}
+	p.host.Push(&pane.Page{
+		IsPanel: true,
+		Load:    func() (any, bool) { return p.found.Revision, true },
+		Build: func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{section.Note(i18n.T("erase.choose_help")),
+				widget.Row(8, 0, field, widget.NewButton(i18n.T("erase.search"), widget.ButtonTinted, search).WithIcon(icons.Search))}
 
-		files := p.found.Value.Files
-		l := section.Listing{Columns: []table.Column{section.Whole("erase.find", 200, 2), section.Column("sign_ins.when", 170, 0)}}
-		for i, f := range files {
-			l.Rows = append(l.Rows, table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{{Text: f.Name}, section.TimeCell(f.At)}})
-		}
+			files := p.found.Value.Files
+			l := section.Listing{Columns: []table.Column{section.Whole("erase.find", 200, 2), section.Column("sign_ins.when", 170, 0)}}
+			for i, f := range files {
+				l.Rows = append(l.Rows, table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{{Text: f.Name}, section.TimeCell(f.At)}})
+			}
 
-		if len(files) > 0 {
-			objects = append(objects, l.Inline(func(id string) {
-				i, _ := strconv.Atoi(id)
-				p.openForm(files[i])
-			}))
-		}
+			if len(files) > 0 {
+				objects = append(objects, l.Inline(func(id string) {
+					i, _ := strconv.Atoi(id)
+					p.openForm(files[i])
+				}))
+			}
 
-		if len(p.found.Value.Files) == 0 && p.found.IsLoaded {
-			objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("erase.no_files"), "", nil))
-		}
+			if len(p.found.Value.Files) == 0 && p.found.IsLoaded {
+				objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("erase.no_files"), "", nil))
+			}
 
-		return pane.FormLayout(i18n.T("erase.choose"), p.host.Back, nil, append(objects, p.found.Status()...)...)
+			return pane.FormLayout(i18n.T("erase.choose"), p.host.Back, nil, append(objects, p.found.Status()...)...)
+		},
 	})
 }
 

@@ -107,8 +107,12 @@ func (p *Pages) openAccount(id string) {
 	find := func() int {
 		return slices.IndexFunc(p.state.Value.Accounts, func(a protocol.DirectoryAccount) bool { return a.ID == id })
 	}
-	p.host.PushPanel(func() (any, bool) { return p.state.Revision, find() >= 0 }, func() fyne.CanvasObject {
-		return p.buildAccount(p.state.Value.Accounts[find()])
+	p.host.Push(&pane.Page{
+		IsPanel: true,
+		Load:    func() (any, bool) { return p.state.Revision, find() >= 0 },
+		Build: func() fyne.CanvasObject {
+			return p.buildAccount(p.state.Value.Accounts[find()])
+		},
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/roster"
@@ -85,8 +86,12 @@ func (p *Pages) openAccount(id string) {
 	find := func() int {
 		return slices.IndexFunc(p.all.Value.Accounts, func(a protocol.ServiceAccount) bool { return a.ID == id })
 	}
-	p.host.PushPanel(func() (any, bool) { return p.all.Revision, find() >= 0 }, func() fyne.CanvasObject {
-		return p.buildAccount(p.all.Value.Accounts[find()])
+	p.host.Push(&pane.Page{
+		IsPanel: true,
+		Load:    func() (any, bool) { return p.all.Revision, find() >= 0 },
+		Build: func() fyne.CanvasObject {
+			return p.buildAccount(p.all.Value.Accounts[find()])
+		},
 	})
 }
 

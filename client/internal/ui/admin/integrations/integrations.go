@@ -20,19 +20,16 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Service is implemented by admin.RoomService.
-type Service interface{ People() admin.PeopleView }
-
 // Pages creates the sections. Use it only on the main goroutine.
 type Pages struct {
 	openLog func(id, name string)
 	host    *pane.Host
-	service Service
+	service *admin.RoomService
 	all     pane.Remote[protocol.Integrations] // without a secret
 }
 
 // New requests the accounts and the webhooks. openLog shows the audit log's records of one account.
-func New(h *pane.Host, service Service, openLog func(id, name string)) *Pages {
+func New(h *pane.Host, service *admin.RoomService, openLog func(id, name string)) *Pages {
 	p := &Pages{host: h, service: service, openLog: openLog}
 	p.send(protocol.ListIntegrations.At(), nil)
 	return p
@@ -77,27 +74,31 @@ func (p *Pages) layout(title string, buttons []fyne.CanvasObject, objects ...fyn
 func (p *Pages) showSecret(title, secret string) {
 	h := p.host
 	copied := false
-	h.PushPanel(func() (any, bool) { return copied, true }, func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{
-			widget.NewBanner(widget.BannerNotice, i18n.T("integrations.secret_help"), "", nil),
-			section.Heading(secret),
-		}
-		if copied {
-			objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("integrations.copied"), "", nil))
-		}
+	h.Push(&pane.Page{
+		IsPanel: true,
+		Load:    func() (any, bool) { return copied, true },
+		Build: func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{
+				widget.NewBanner(widget.BannerNotice, i18n.T("integrations.secret_help"), "", nil),
+				section.Heading(secret),
+			}
+			if copied {
+				objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("integrations.copied"), "", nil))
+			}
 
-		copySecret := widget.NewButton(i18n.T("integrations.copy"), widget.ButtonFilled, func() {
-			input.CopyText(secret)
-			copied = true
-			h.Refresh()
-		}).WithIcon(icons.Copy)
+			copySecret := widget.NewButton(i18n.T("integrations.copy"), widget.ButtonFilled, func() {
+				input.CopyText(secret)
+				copied = true
+				h.Refresh()
+			}).WithIcon(icons.Copy)
 
-		return pane.FormLayout(
-			title,
-			h.Back,
-			section.Row(copySecret, widget.NewButton(i18n.T("common.done"), widget.ButtonTinted, h.Back)),
-			objects...,
-		)
+			return pane.FormLayout(
+				title,
+				h.Back,
+				section.Row(copySecret, widget.NewButton(i18n.T("common.done"), widget.ButtonTinted, h.Back)),
+				objects...,
+			)
+		},
 	})
 }
 

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -84,8 +85,12 @@ func (p *Pages) openWebhook(id string) {
 	find := func() int {
 		return slices.IndexFunc(p.all.Value.Webhooks, func(w protocol.Webhook) bool { return w.ID == id })
 	}
-	p.host.PushPanel(func() (any, bool) { return p.all.Revision, find() >= 0 }, func() fyne.CanvasObject {
-		return p.buildWebhook(p.all.Value.Webhooks[find()])
+	p.host.Push(&pane.Page{
+		IsPanel: true,
+		Load:    func() (any, bool) { return p.all.Revision, find() >= 0 },
+		Build: func() fyne.CanvasObject {
+			return p.buildWebhook(p.all.Value.Webhooks[find()])
+		},
 	})
 }
 

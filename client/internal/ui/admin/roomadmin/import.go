@@ -69,7 +69,10 @@ func (rp *Pages) OpenPeopleImportPage() {
 	)
 
 	p.refresh()
-	rp.host.Stack.Push(pane.Page{Object: p.object, InitialFocus: p.entry, Refresh: p.refresh})
+	rp.host.Push(&pane.Page{Object: p.object, Focus: p.entry, Load: func() (any, bool) {
+		p.refresh()
+		return nil, true
+	}})
 
 	// Take a table from the clipboard only if it has a header, because any text parses as a list of names.
 	if stafflist.Detect(input.ClipboardText()) {
@@ -103,7 +106,7 @@ func (p *pastePage) readTicks() {
 	p.refresh()
 }
 
-func (p *pastePage) refresh() bool {
+func (p *pastePage) refresh() {
 	p.rows = stafflist.Parse(p.entry.Text, p.roster(), p.choices)
 	changed := p.list.RebuildIfChanged(p.rows, func() fyne.CanvasObject {
 		p.preview.SetRows(previewRows(p.rows, func(row string, who roster.PersonID) {
@@ -129,8 +132,6 @@ func (p *pastePage) refresh() bool {
 	if p.updateButton(ticked) || changed {
 		p.object.Refresh()
 	}
-
-	return true
 }
 
 // updateButton reports whether a text has changed.

@@ -34,8 +34,12 @@ type importedPerson struct {
 // rosterImport adds people to the roster one at a time and lists their new PINs. The PINs cannot be retrieved after the
 // page is closed.
 type rosterImport struct {
-	pages         *Pages
-	people        []importedPerson
+	pages  *Pages
+	people []importedPerson
+	importProgress
+}
+
+type importProgress struct {
 	importedCount int
 	lastErr       error // error of importing people[importedCount]
 	pinsCopied    bool
@@ -67,17 +71,7 @@ func (rp *Pages) AddPeople(people []protocol.CreatePersonRequest) {
 }
 
 func (x *rosterImport) start() {
-	part := pane.NewSpaceFillingComponent()
-	refresh := func() bool {
-		part.RebuildIfChanged(
-			[]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied, x.slipsDone, device.ErrorCode(x.slipsErr)},
-			x.build,
-		)
-		return true
-	}
-
-	refresh()
-	x.pages.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: x.closePage, Refresh: refresh})
+	x.pages.host.Push(&pane.Page{Load: func() (any, bool) { return x.importProgress, true }, Build: x.build, OnBack: x.closePage})
 	x.importNext()
 }
 
@@ -104,7 +98,7 @@ func (x *rosterImport) importNext() {
 	p := &x.people[x.importedCount]
 	switch {
 	case !p.alreadyOnRoster: // a retry reuses the ID, because the response may have been lost
-		p.Person.ID = rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{
+		p.Person.ID = rp.env.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{
 			Person:    p.Person,
 			PIN:       p.pin,
 			Contact:   p.Contact,
@@ -185,14 +179,13 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	list.SetEnabled(len(x.addedPeople()) > 0)
 	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, x.closePage)
 	done.SetEnabled(!x.isBusy())
-	buttons := append(x.slipButton(), list, done)
+	buttons := widget.DialogButtons(x.slipButton(), list, done)
 
-	return pane.WideLayout(i18n.T("desk.paste_pins"), x.closePage, widget.DialogButtons(buttons...), append(objects, pins)...)
+	return pane.WideLayout(i18n.T("desk.paste_pins"), x.closePage, buttons, append(objects, pins)...)
 }
 
-// slipButton returns the button that prints the PIN slips, or saves them on a device that cannot print. It returns
-// nothing if the device can do neither.
-func (x *rosterImport) slipButton() []fyne.CanvasObject {
+// slipButton returns the button that prints the PIN slips, or saves them on a device that cannot print.
+func (x *rosterImport) slipButton() fyne.CanvasObject {
 	label := i18n.T("pins.print")
 	icon := icons.FileText
 
@@ -203,13 +196,9 @@ func (x *rosterImport) slipButton() []fyne.CanvasObject {
 		output = x.pages.host.Save
 	}
 
-	if output == nil {
-		return nil
-	}
-
 	button := widget.NewButton(label, widget.ButtonTinted, func() { x.outputSlips(output) }).WithIcon(icon)
 	button.SetEnabled(!x.isBusy() && len(x.addedPeople()) > 0)
-	return []fyne.CanvasObject{button}
+	return button
 }
 
 // outputSlips has the server generate the slips for the new PINs, and passes the file to output.
@@ -226,7 +215,7 @@ func (x *rosterImport) outputSlips(output func(name string, pdf []byte, done fun
 		host.Refresh()
 	})
 
-	x.pages.services.RoomAdmin.RetryPINHandouts(batch, func(result admin.BulkPINChangeProgress) {
+	x.pages.env.RoomAdmin.RetryPINHandouts(batch, func(result admin.BulkPINChangeProgress) {
 		if result.HandoutPDF == nil {
 			done(device.NewError(result.ErrorCode))
 			return

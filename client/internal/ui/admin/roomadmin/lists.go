@@ -61,6 +61,13 @@ func (rp *Pages) SuggestionLists() *section.View {
 	}, func(id string) { rp.openSuggestionList(roster.ListName(id)) }))
 }
 
+// suggestionListModel is what stands above the entries, which are updated in place.
+type suggestionListModel struct {
+	summary                        string
+	isEmpty, isCustomised, canEdit bool
+	history                        undoButtons
+}
+
 // openSuggestionList shows the entries of a suggestion list. Tapping an entry opens it for editing. The user can move
 // an entry by dragging its handle or by pressing Alt and an arrow key.
 func (rp *Pages) openSuggestionList(list roster.ListName) {
@@ -70,11 +77,9 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 		rp.moveSuggestion(list, entry, to.BeforeID, rp.history.showRefusal)
 	}
 
-	rp.pushPanel(func() (any, bool) {
+	pushPanel(rp, func() (suggestionListModel, bool) {
 		v := rp.roster()
 		entries := v.SuggestionEntries(list)
-		own := isListCustomised(v, list)
-
 		cards := make([]sortable.Row, len(entries))
 		for n, e := range entries {
 			cards[n] = sortable.Row{ID: e, Card: widget.CardData{
@@ -86,28 +91,30 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 		}
 
 		rows.SetRows(cards, v.CanEditLists && len(entries) > 1, true)
-		return []any{len(entries), own, v.CanEditLists, rp.history.buttonsModel()}, true
-	}, func() fyne.CanvasObject {
-		v := rp.roster()
-		entries := v.SuggestionEntries(list)
-		own := isListCustomised(v, list)
-
-		objects := []fyne.CanvasObject{widget.NewText(suggestionListSummary(v, list), widget.StyleSecondary)}
-		if v.CanEditLists {
+		return suggestionListModel{
+			summary:      suggestionListSummary(v, list),
+			isEmpty:      len(entries) == 0,
+			isCustomised: isListCustomised(v, list),
+			canEdit:      v.CanEditLists,
+			history:      rp.history.buttonsModel(),
+		}, true
+	}, func(m suggestionListModel) fyne.CanvasObject {
+		objects := []fyne.CanvasObject{widget.NewText(m.summary, widget.StyleSecondary)}
+		if m.canEdit {
 			buttons := []fyne.CanvasObject{
 				widget.NewButton(i18n.T("lists.add"), widget.ButtonFilled, func() { rp.openAddSuggestionsForm(list) }).WithIcon(icons.Plus),
 			}
-			if own {
+			if m.isCustomised {
 				buttons = append(buttons,
 					widget.NewButton(i18n.T("lists.back"), widget.ButtonTinted, func() { rp.resetSuggestionList(list) }).
 						WithIcon(icons.List),
 				)
 			}
-			buttons = append(buttons, rp.history.buttons()...)
+			buttons = append(buttons, rp.history.buttons(m.history)...)
 			objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
 		}
 
-		if len(entries) == 0 {
+		if m.isEmpty {
 			objects = append(objects, widget.EmptyState(icons.List, i18n.T("lists.none"), "", nil))
 		}
 

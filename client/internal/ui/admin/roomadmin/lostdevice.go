@@ -16,33 +16,35 @@ import (
 
 // lostDevicePage lets the secretary report one of a person's devices as lost.
 type lostDevicePage struct {
-	pages     *Pages
-	person    meeting.PersonID
-	component *pane.Component
-
+	pages   *Pages
+	person  meeting.PersonID
 	devices pane.Remote[protocol.Devices]
+	model   lostDeviceModel
+}
+
+type lostDeviceModel struct {
+	name     string
+	revision int // of devices
 }
 
 func (rp *Pages) openLostDevice(person meeting.PersonID) {
-	l := &lostDevicePage{pages: rp, person: person, component: pane.NewSpaceFillingComponent()}
+	l := &lostDevicePage{pages: rp, person: person}
 	l.devices.Load(rp.host, protocol.ListPersonDevices.At(string(person)), nil)
-	l.refresh()
-	rp.host.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh, IsPanel: true})
+	rp.host.Push(&pane.Page{Load: l.load, Build: l.build, IsPanel: true})
 }
 
-func (l *lostDevicePage) refresh() bool {
+func (l *lostDevicePage) load() (any, bool) {
 	p, exists := l.pages.roster().Person(l.person)
-	if exists {
-		l.component.RebuildIfChanged([]any{p.Name, l.devices.Revision, i18n.CurrentLanguage()}, func() fyne.CanvasObject {
-			objects := []fyne.CanvasObject{
-				widget.NewText(p.Name, widget.StyleHeading),
-				widget.NewText(i18n.T("lost.help"), widget.StyleSecondary),
-			}
-			return pane.FormLayout(i18n.T("lost.title"), l.pages.host.Back, nil, append(objects, l.buildDeviceCards(p.Name)...)...)
-		})
-	}
+	l.model = lostDeviceModel{name: p.Name, revision: l.devices.Revision}
+	return l.model, exists
+}
 
-	return exists
+func (l *lostDevicePage) build() fyne.CanvasObject {
+	objects := []fyne.CanvasObject{
+		widget.NewText(l.model.name, widget.StyleHeading),
+		widget.NewText(i18n.T("lost.help"), widget.StyleSecondary),
+	}
+	return pane.FormLayout(i18n.T("lost.title"), l.pages.host.Back, nil, append(objects, l.buildDeviceCards(l.model.name)...)...)
 }
 
 func (l *lostDevicePage) buildDeviceCards(name string) (out []fyne.CanvasObject) {

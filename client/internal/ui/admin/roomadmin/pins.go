@@ -17,7 +17,7 @@ import (
 
 // openPINReset lets the user select the people who get new PINs on printed handouts.
 func (rp *Pages) openPINReset() {
-	me := rp.services.Agenda.Meetings().Me.ID
+	me := rp.env.Agenda.Meetings().Me.ID
 	var people []device.PersonRow
 	for _, p := range rp.roster().People {
 		if p.ID != me { // users change their own PIN in the settings
@@ -44,7 +44,7 @@ func (rp *Pages) openPINReset() {
 
 	all := widget.NewButton(i18n.T("pins.all"), widget.ButtonTinted, p.SelectAll)
 	p.Header = widget.Column(8, widget.NewText(i18n.T("pins.help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, all))
-	rp.host.Stack.Push(p.Page(i18n.T("pins.title"), rp.host.Back, give, i18n.T("desk.roster_empty")))
+	rp.host.Push(p.Page(i18n.T("pins.title"), rp.host.Back, give, i18n.T("desk.roster_empty")))
 }
 
 // confirmPINReset asks the user, and then calls onConfirmed and gives the people new PINs.
@@ -81,35 +81,38 @@ func (rp *Pages) handoutButtons(send func(output func(name string, pdf []byte, d
 	)
 }
 
+type pinResetModel struct {
+	progress admin.BulkPINChangeProgress
+	isSaved  bool // the slips were printed or saved
+	saveErr  error
+}
+
 // resetPINs gives the people new PINs and shows the progress. It warns the user who tries to leave before printing or
 // saving the slips with the new PINs.
 func (rp *Pages) resetPINs(people []meeting.PersonID) {
-	at := admin.BulkPINChangeProgress{TotalCount: len(people)}
-	saved := false
-	failed := error(nil)
+	m := pinResetModel{progress: admin.BulkPINChangeProgress{TotalCount: len(people)}}
 
 	send := func(output func(name string, pdf []byte, done func(error))) {
-		output(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.MainThreadCallback(func(err error) {
-			saved = saved || err == nil
-			failed = err
-			rp.host.Stack.Refresh()
+		output(i18n.T("pins.file"), m.progress.HandoutPDF, rp.host.Lifecycle.MainThreadCallback(func(err error) {
+			m.isSaved = m.isSaved || err == nil
+			m.saveErr = err
+			rp.host.Refresh()
 		}))
 	}
 
 	onProgress := func(p admin.BulkPINChangeProgress) {
 		rp.host.Lifecycle.RunOnMainThread(func() {
-			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && rp.host.Save != nil && rp.host.Print == nil
-			at = p
-			rp.host.Stack.Refresh()
+			ready := m.progress.HandoutPDF == nil && p.HandoutPDF != nil && rp.host.Print == nil
+			m.progress = p
+			rp.host.Refresh()
 			if ready {
 				send(rp.host.Save) // saving is the only choice, so open its dialog at once
 			}
 		})
 	}
 
-	part := pane.NewSpaceFillingComponent()
 	leave := func() {
-		if at.Finished && (saved || at.DoneCount == 0) {
+		if m.progress.Finished && (m.isSaved || m.progress.DoneCount == 0) {
 			rp.host.Back()
 			return
 		}
@@ -124,6 +127,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 	}
 
 	build := func() fyne.CanvasObject {
+		at := m.progress
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.DoneCount, at.TotalCount), widget.StyleHeading)}
 		if len(at.FailedPeople) > 0 {
 			objects = append(objects, widget.NewBanner(
@@ -138,7 +142,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 		switch {
 		case !at.Finished:
 			objects = append(objects, widget.NewText(i18n.T("pins.wait"), widget.StyleSecondary))
-		case at.HandoutPDF != nil && rp.host.Save != nil:
+		case at.HandoutPDF != nil:
 			objects = append(objects, widget.NewText(i18n.T("pins.once"), widget.StyleBody))
 			footer = rp.handoutButtons(send)
 		case at.DoneCount > 0:
@@ -146,42 +150,23 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			footer = widget.NewWrappingRow(
 				theme.Gap,
 				widget.NewButton(i18n.T("common.retry"), widget.ButtonFilled, func() {
-					rp.services.RoomAdmin.RetryPINHandouts(at, onProgress)
+					rp.env.RoomAdmin.RetryPINHandouts(m.progress, onProgress)
 				}).WithHeight(widget.ButtonHeightLarge),
 			)
 		}
 
 		switch {
-		case failed != nil:
-			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(failed), "", nil))
-		case saved:
+		case m.saveErr != nil:
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(m.saveErr), "", nil))
+		case m.isSaved:
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("pins.saved"), "", nil))
 		}
 
 		return pane.FormLayout(i18n.T("pins.title"), leave, footer, objects...)
 	}
 
-	refresh := func() bool {
-		part.RebuildIfChanged(
-			[]any{
-				at.DoneCount,
-				len(at.FailedPeople),
-				at.ErrorCode,
-				at.Finished,
-				len(at.HandoutPDF),
-				saved,
-				device.ErrorCode(failed),
-				i18n.CurrentLanguage(),
-			},
-			build,
-		)
-
-		return true
-	}
-
-	refresh()
-	rp.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: leave, Refresh: refresh, IsPanel: true})
-	rp.services.RoomAdmin.SetPINs(people, deskui.GeneratePIN, onProgress)
+	rp.host.Push(&pane.Page{Load: func() (any, bool) { return m, true }, Build: build, OnBack: leave, IsPanel: true})
+	rp.env.RoomAdmin.SetPINs(people, deskui.GeneratePIN, onProgress)
 }
 
 // joinNames returns the names of the given people, separated by commas.

@@ -24,6 +24,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
+type personModel struct {
+	person   device.PersonRow
+	contact  roster.Contact
+	isLocked bool
+	homeRoom string // of a guest from another room
+}
+
 // openPerson shows the details and actions of a person on the roster.
 func (rp *Pages) openPerson(id meeting.PersonID) {
 	failure := pane.NewComponent()
@@ -46,15 +53,14 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 	}
 
 	rp.fetchContacts(func(error) {})
-	rp.pushPanel(func() (any, bool) {
-		p, ok := rp.roster().Person(id)
-		return []any{p, rp.contactsByPerson[id], rp.roster().Locked[id], rp.homeRooms[id]}, ok
-	}, func() fyne.CanvasObject {
-		p, _ := rp.roster().Person(id)
-		contact := rp.contactsByPerson[id]
-		locked := rp.roster().Locked[id]
-		lock := deskui.LockButton(rp.host, p.Name, locked, func() {
-			rp.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, onResult(func() {}))
+	pushPanel(rp, func() (personModel, bool) {
+		v := rp.roster()
+		p, ok := v.Person(id)
+		return personModel{person: p, contact: rp.contactsByPerson[id], isLocked: v.Locked[id], homeRoom: rp.homeRooms[id]}, ok
+	}, func(m personModel) fyne.CanvasObject {
+		p := m.person
+		lock := deskui.LockButton(rp.host, p.Name, m.isLocked, func() {
+			rp.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !m.isLocked}, string(id)).Call, onResult(func() {}))
 		})
 
 		remove := widget.NewButton(i18n.T("desk.remove_person"), widget.ButtonDestructive, func() {
@@ -72,17 +78,18 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 
 		edit := widget.NewButton(i18n.T("common.edit"), widget.ButtonFilled, func() { rp.editPerson(p) }).WithIcon(icons.Pencil)
 		return pane.FormLayout(p.Name, rp.host.Back, widget.DialogButtons(edit), failure.Object(),
-			section.Facts("desk.column_position", p.FullPosition(), "emails.mail", contact.Mail, "emails.phone", contact.Phone),
-			section.Heading(i18n.T("accounts.title")), rp.signInActions(p, onResult), section.Row(lock, remove))
+			section.Facts("desk.column_position", p.FullPosition(), "emails.mail", m.contact.Mail, "emails.phone", m.contact.Phone),
+			section.Heading(i18n.T("accounts.title")), rp.signInActions(m, onResult), section.Row(lock, remove))
 	})
 }
 
 // signInActions lists the remedies for a person who cannot sign in, or has lost a device.
-func (rp *Pages) signInActions(p device.PersonRow, onResult func(then func()) func(error)) fyne.CanvasObject {
-	if home := rp.homeRooms[p.ID]; home != "" {
-		return widget.NewText(i18n.T("desk.ask_home_room", home), widget.StyleBody)
+func (rp *Pages) signInActions(m personModel, onResult func(then func()) func(error)) fyne.CanvasObject {
+	if m.homeRoom != "" {
+		return widget.NewText(i18n.T("desk.ask_home_room", m.homeRoom), widget.StyleBody)
 	}
 
+	p := m.person
 	row := func(icon icons.Name, key, help string, run func()) fyne.CanvasObject {
 		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: i18n.T(key), Subtitle: help}, run)
 	}
@@ -90,7 +97,7 @@ func (rp *Pages) signInActions(p device.PersonRow, onResult func(then func()) fu
 	return widget.Column(0,
 		row(icons.KeyRound, "desk.new_pin", i18n.T("desk.new_pin_help"), func() {
 			deskui.ConfirmNewPIN(rp.host, func(pin string) {
-				rp.services.RoomAdmin.SetPIN(p.ID, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
+				rp.env.RoomAdmin.SetPIN(p.ID, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
 			})
 		}),
 		row(icons.Pencil, "desk.choose_pin", "", func() { rp.openPINForm(p) }),
@@ -290,7 +297,7 @@ func (rp *Pages) addToRoster() {
 			}
 		}
 
-		rp.services.RoomAdmin.CreatePerson(
+		rp.env.RoomAdmin.CreatePerson(
 			protocol.CreatePersonRequest{Person: p, PIN: code, Contact: x.contact()},
 			x.form.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }),
 		)
@@ -306,7 +313,7 @@ func (rp *Pages) openPINForm(p device.PersonRow) {
 	pin := f.AddPINInput(deskui.GeneratePIN())
 	f.Save = func() error {
 		code := pin.Value()
-		rp.services.RoomAdmin.SetPIN(p.ID, "", code, f.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
+		rp.env.RoomAdmin.SetPIN(p.ID, "", code, f.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
 		return nil
 	}
 

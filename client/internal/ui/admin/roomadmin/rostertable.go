@@ -29,9 +29,18 @@ type rosterPage struct {
 	*Pages
 	view  *section.View
 	table *table.Table
+	shown rosterModel
 	// pendingEdits are sent one at a time, because each request replaces all fields of a person.
 	pendingEdits []profileEdit
 	editCount    int // changes whenever pendingEdits does
+}
+
+type rosterModel struct {
+	people  []device.PersonRow
+	locked  map[meeting.PersonID]bool
+	canEdit bool
+	// contactsVersion and editCount stand for the contacts and the pending edits, which are changed in place.
+	contactsVersion, editCount int
 }
 
 // profileEdit is a change of one person that the server has not confirmed yet.
@@ -54,7 +63,14 @@ func (rp *Pages) Roster() *section.View {
 
 func (x *rosterPage) model() any {
 	v := x.roster()
-	return []any{v.People, v.Locked, v.CanEdit, x.contactsVersion, x.editCount}
+	x.shown = rosterModel{
+		people:          v.People,
+		locked:          v.Locked,
+		canEdit:         v.CanEdit,
+		contactsVersion: x.contactsVersion,
+		editCount:       x.editCount,
+	}
+	return x.shown
 }
 
 func (x *rosterPage) actions() (a section.Actions) {
@@ -77,7 +93,7 @@ func (x *rosterPage) actions() (a section.Actions) {
 }
 
 func (x *rosterPage) list() section.Listing {
-	v := x.roster()
+	m := x.shown
 	l := section.Listing{Empty: widget.EmptyState(icons.Users, i18n.T("desk.roster_empty"), "", nil), Columns: []table.Column{
 		section.Whole("desk.person_name", 190, 1),
 		section.Column("desk.person_position", 130, 5),
@@ -88,9 +104,9 @@ func (x *rosterPage) list() section.Listing {
 		section.Filter("roster.rights", 110, 5),
 	}}
 
-	for _, p := range v.People {
-		row := table.Row{ID: string(p.ID), Cells: x.cells(p, v.CanEdit)}
-		if v.Locked[p.ID] {
+	for _, p := range m.people {
+		row := table.Row{ID: string(p.ID), Cells: x.cells(p, m.canEdit)}
+		if m.locked[p.ID] {
 			row.Cells[0].Text = i18n.JoinWithDots(p.Name, i18n.T("accounts.locked"))
 			row.Cells[0].Icon = icons.Lock
 		}
@@ -102,7 +118,7 @@ func (x *rosterPage) list() section.Listing {
 	x.table.OnDelete = nil
 
 	x.table.Menu = nil
-	if v.CanEdit {
+	if m.canEdit {
 		x.table.OnSelectionChanged = x.showSelectionActions
 		x.table.OnDelete = x.confirmRemoval
 		x.table.Menu = x.menu
@@ -263,7 +279,7 @@ func (x *rosterPage) sendNextEdit() {
 // menu returns the actions on some people.
 func (x *rosterPage) menu(ids []string) (items []widget.MenuItem) {
 	// Users change their own PIN in the settings.
-	others := slices.DeleteFunc(personIDs(ids), func(id meeting.PersonID) bool { return id == x.services.Agenda.Meetings().Me.ID })
+	others := slices.DeleteFunc(personIDs(ids), func(id meeting.PersonID) bool { return id == x.env.Agenda.Meetings().Me.ID })
 	if len(others) > 0 {
 		items = append(items, section.Action("desk.new_pin", icons.KeyRound, func() { x.confirmPINReset(others, x.clearSelection) }))
 	}
@@ -329,7 +345,7 @@ func (x *rosterPage) confirmRemoval(rowIDs []string) {
 		Destructive: true,
 	}, func() {
 		// The user goes last, because they can remove nobody afterwards.
-		if at := slices.Index(people, x.services.Agenda.Meetings().Me.ID); at >= 0 {
+		if at := slices.Index(people, x.env.Agenda.Meetings().Me.ID); at >= 0 {
 			people[at], people[len(people)-1] = people[len(people)-1], people[at]
 		}
 		x.remove(people)

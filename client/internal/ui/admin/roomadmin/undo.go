@@ -115,19 +115,35 @@ func (r *undoHistory) showRefusal(err error) {
 	}
 }
 
-// footerModel returns the data that banners displays.
-func (r *undoHistory) footerModel() any {
-	return []any{r.footerMessage, device.ErrorCode(r.lastErr), r.buttonsModel()}
+// undoFooter is the last refusal and the last step.
+type undoFooter struct {
+	message                string
+	err                    error
+	offersUndo, offersRedo bool
 }
 
-func (r *undoHistory) buttonsModel() any { return []any{len(r.undoStack) > 0, len(r.redoStack) > 0} }
+func (r *undoHistory) footer() undoFooter {
+	out := undoFooter{message: r.footerMessage, err: r.lastErr}
+	if n := len(r.undoStack); n > 0 && r.footerMessage == r.undoStack[n-1].description {
+		out.offersUndo = true
+	} else if n := len(r.redoStack); n > 0 && r.footerMessage == i18n.T("desk.undone", r.redoStack[n-1].description) {
+		out.offersRedo = true
+	}
+	return out
+}
+
+type undoButtons struct{ canUndo, canRedo bool }
+
+func (r *undoHistory) buttonsModel() undoButtons {
+	return undoButtons{canUndo: len(r.undoStack) > 0, canRedo: len(r.redoStack) > 0}
+}
 
 // buttons returns the undo and redo buttons that currently apply.
-func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
-	if len(r.undoStack) > 0 {
+func (r *undoHistory) buttons(m undoButtons) (out []fyne.CanvasObject) {
+	if m.canUndo {
 		out = append(out, widget.NewIconButton(icons.Undo2, i18n.T("common.undo"), r.undo).WithLabelBeside().Repeating())
 	}
-	if len(r.redoStack) > 0 {
+	if m.canRedo {
 		out = append(out, widget.NewIconButton(icons.Redo2, i18n.T("common.redo"), r.redo).WithLabelBeside().Repeating())
 	}
 	return out
@@ -136,59 +152,54 @@ func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
 // banners returns up to two banners. One shows the error of the last refused change. The other describes the last step
 // and has a button to undo or redo it.
 func (r *undoHistory) banners() (out []fyne.CanvasObject) {
-	if r.lastErr != nil {
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(r.lastErr), "", nil))
+	m := r.footer()
+	if m.err != nil {
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(m.err), "", nil))
 	}
-	if r.footerMessage == "" {
+	if m.message == "" {
 		return out
 	}
 
 	action := ""
 	do := func() {}
-	if n := len(r.undoStack); n > 0 && r.footerMessage == r.undoStack[n-1].description {
+	if m.offersUndo {
 		action = i18n.T("common.undo")
 		do = r.undo
-	} else if n := len(r.redoStack); n > 0 && r.footerMessage == i18n.T("desk.undone", r.redoStack[n-1].description) {
+	} else if m.offersRedo {
 		action = i18n.T("common.redo")
 		do = r.redo
 	}
 
 	kind := widget.BannerSuccess
-	if r.lastErr != nil { // undo failed, so the message is a warning
+	if m.err != nil { // undo failed, so the message is a warning
 		kind = widget.BannerNotice
 	}
 
-	return append(out, widget.NewBanner(kind, r.footerMessage, action, do))
+	return append(out, widget.NewBanner(kind, m.message, action, do))
 }
 
 // withHistory adds the banners and the shortcuts of the room's undo history to a view.
 func (rp *Pages) withHistory(view *section.View) *section.View {
 	view.Undo = rp.history.undo
 	view.Redo = rp.history.redo
-	return view.WithNotices(rp.history.footerModel, rp.history.banners)
+	return view.WithNotices(func() any { return rp.history.footer() }, rp.history.banners)
 }
 
-// pushPanel is like pane.Host.PushPanel, with the room's undo history.
-func (rp *Pages) pushPanel(model func() (any, bool), build func() fyne.CanvasObject) {
-	var current any
-	view := rp.withHistory(&section.View{Tab: pane.NewTab(func() any { return current }, build)})
+// pushPanel opens a side panel with the room's undo history, whose banners change without a rebuild of the content. The panel closes
+// when load returns false.
+func pushPanel[M any](rp *Pages, load func() (M, bool), build func(M) fyne.CanvasObject) {
+	var m M
+	content := pane.NewTab(func() any { return m }, func() fyne.CanvasObject { return build(m) })
+	view := rp.withHistory(&section.View{Tab: content})
 
-	refresh := func() (exists bool) {
-		current, exists = model()
+	refresh := func() (_ any, exists bool) {
+		m, exists = load()
 		if exists {
 			view.Refresh()
 		}
-		return exists
+		return nil, exists
 	}
-	if refresh() {
-		rp.host.Stack.Push(pane.Page{
-			Object:  view.Object(),
-			Refresh: refresh,
-			Undo:    view.Undo,
-			Redo:    view.Redo,
-			IsPanel: true,
-		})
-	}
+	rp.host.Push(&pane.Page{Object: view.Object(), Load: refresh, OnUndo: view.Undo, OnRedo: view.Redo, IsPanel: true})
 }
 
 // formEditTracker tracks the changes made to the room in an autosaving form. It works like

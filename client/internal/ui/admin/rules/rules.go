@@ -26,20 +26,16 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Service is implemented by admin.RoomService.
-type Service interface {
-	Rules() admin.RulesView
-	RemoveRule(id roster.RuleID, done func(error))
-}
-
 // Pages opens the pages for rules and days off. Use it only on the main goroutine.
 type Pages struct {
 	host    *pane.Host
-	service Service
+	service *admin.RoomService
 }
 
 // New creates the pages.
-func New(host *pane.Host, service Service) *Pages { return &Pages{host: host, service: service} }
+func New(host *pane.Host, service *admin.RoomService) *Pages {
+	return &Pages{host: host, service: service}
+}
 
 // Open shows the voting rules as a page of their own.
 func (rp *Pages) Open() { rp.VotingRules().Push(rp.host, i18n.T("rules.title")) }
@@ -132,7 +128,7 @@ func (rp *Pages) openRule(rowID string) {
 		"rules.need", upperFirst(translatePhrase(r.Threshold)))
 	examples := section.Note(i18n.T("common.example", ruleExamplesText(r)))
 	page := pane.FormLayout(i18n.T("rules.title"), rp.host.Back, nil, facts, examples)
-	rp.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
+	rp.host.Push(&pane.Page{Object: page, IsPanel: true})
 }
 
 // These are the choices offered in the rule form. The user can also type any other fraction.

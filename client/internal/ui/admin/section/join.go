@@ -16,15 +16,17 @@ type Group struct {
 	*View
 }
 
+type groupModel struct {
+	body    any
+	actions []actionModel
+}
+
 // Join returns one page that shows the groups below each other, each with its actions beside its heading.
 func Join(groups ...Group) *View {
 	model := func() any {
-		var all []any
+		var all []groupModel
 		for _, g := range groups {
-			all = append(all, g.model())
-			for _, item := range g.buttons() {
-				all = append(all, item.Label, item.Run != nil)
-			}
+			all = append(all, groupModel{body: g.model(), actions: actionModels(g.buttons())})
 		}
 		return all
 	}

@@ -49,6 +49,26 @@ func Action(key string, icon icons.Name, run func()) widget.MenuItem {
 	return widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run}
 }
 
+// headerModel is a header without its functions, which cannot be compared.
+type headerModel struct {
+	view    string // the address of the View whose functions the buttons call
+	header  widget.PageHeader
+	hasBack bool
+	actions []actionModel
+}
+
+type actionModel struct {
+	label     string
+	isEnabled bool
+}
+
+func actionModels(items []widget.MenuItem) (out []actionModel) {
+	for _, item := range items {
+		out = append(out, actionModel{label: item.Label, isEnabled: item.Run != nil})
+	}
+	return out
+}
+
 // RefreshHeader builds h, with the view's actions, into target if it has changed. It reports whether it did.
 func (v *View) RefreshHeader(target *pane.Component, h widget.PageHeader) bool {
 	var a Actions
@@ -62,10 +82,14 @@ func (v *View) RefreshHeader(target *pane.Component, h widget.PageHeader) bool {
 	}
 
 	buttons := append(slices.Clip(a.Buttons), a.Next)
-	model := []any{fmt.Sprintf("%p", v), h.Title, h.Tabs, h.SelectedTab, h.IsCompact, h.OnBack != nil}
-	for _, item := range slices.Concat(buttons, a.Menu) {
-		model = append(model, item.Label, item.Run != nil)
+	model := headerModel{
+		view:    fmt.Sprintf("%p", v),
+		header:  h,
+		hasBack: h.OnBack != nil,
+		actions: actionModels(slices.Concat(buttons, a.Menu)),
 	}
+	model.header.OnBack = nil
+	model.header.OnTab = nil
 
 	return target.RebuildIfChanged(model, func() fyne.CanvasObject {
 		for i, item := range buttons {
@@ -99,17 +123,16 @@ func (v *View) afterCommit(run func()) func() {
 func (v *View) Push(h *pane.Host, title string) {
 	header := pane.NewComponent()
 	page := widget.NewTopMiddleBottomLayout(header.Object(), v.Object(), nil)
-	refresh := func() bool {
+	load := func() (any, bool) {
 		v.Refresh()
 		isCompact := h.Stack.Object().Size().Width < theme.Scaled(pane.ListWidth)
 		if v.RefreshHeader(header, widget.PageHeader{Title: title, OnBack: h.Back, IsCompact: isCompact}) {
 			page.Refresh()
 		}
-		return true
+		return nil, true
 	}
 
-	refresh()
-	h.Stack.Push(pane.Page{Object: page, Refresh: refresh, Undo: v.Undo, Redo: v.Redo})
+	h.Push(&pane.Page{Object: page, Load: load, OnUndo: v.Undo, OnRedo: v.Redo})
 }
 
 // body is a pane.Tab with a component that is rebuilt from a model.
@@ -289,7 +312,5 @@ func Print(h *pane.Host, request protocol.Request[protocol.File], done func(erro
 	if h.Print != nil {
 		printer.Save = h.Print
 	}
-	if printer.Save != nil {
-		printer.Download(request, "", done)
-	}
+	printer.Download(request, "", done)
 }

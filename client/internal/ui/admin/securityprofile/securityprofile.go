@@ -23,33 +23,27 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Service is implemented by admin.RoomService.
-type Service interface {
-	People() admin.PeopleView
-	SignInAgainToSetProfile(profile security.Profile)
-}
-
 type page struct {
 	host     *pane.Host
-	service  Service
+	service  *admin.RoomService
 	settings pane.Remote[protocol.Security]
 }
 
-func newPage(h *pane.Host, service Service) *page {
+func newPage(h *pane.Host, service *admin.RoomService) *page {
 	p := &page{host: h, service: service}
 	p.send(protocol.GetSecurity.At())
 	return p
 }
 
 // Profile returns the section with the security profile.
-func Profile(h *pane.Host, service Service) *section.View {
+func Profile(h *pane.Host, service *admin.RoomService) *section.View {
 	p := newPage(h, service)
 	model := func() any { return p.settings.Revision }
 	return section.NewColumn(model, p.build).WithNotices(model, p.settings.Notices)
 }
 
 // Approvals returns the table of the devices that wait for approval or have it.
-func Approvals(h *pane.Host, service Service) *section.View {
+func Approvals(h *pane.Host, service *admin.RoomService) *section.View {
 	p := newPage(h, service)
 	view := section.NewRemoteTable(&p.settings, p.listDevices, nil)
 	view.Actions = func() section.Actions {
@@ -125,12 +119,10 @@ func (p *page) confirm(title, help, yes string, onYes func()) {
 }
 
 func (p *page) accountSection() []fyne.CanvasObject {
-	objects := []fyne.CanvasObject{section.Heading(i18n.T("security.accounts"))}
-	if p.host.Save != nil {
-		objects = append(objects, section.Row(section.Button("security.save_accounts", icons.Download, func() {
-			p.host.Download(protocol.ListAccounts.At().AsCSV(), i18n.T("account_list.file"), p.settings.ShowError)
-		})))
-	}
+	save := section.Button("security.save_accounts", icons.Download, func() {
+		p.host.Download(protocol.ListAccounts.At().AsCSV(), i18n.T("account_list.file"), p.settings.ShowError)
+	})
+	objects := []fyne.CanvasObject{section.Heading(i18n.T("security.accounts")), section.Row(save)}
 
 	if p.settings.Value.SecondFactor {
 		objects = append(objects, widget.NewText(i18n.T("security.codes_left", p.settings.Value.RecoveryCodesLeft), widget.StyleSecondary),
@@ -156,7 +148,7 @@ func (p *page) showRecoveryCodes(reply protocol.Security, _ error) {
 		section.Button("integrations.copy", icons.Copy, func() { input.CopyText(codes) }),
 	)
 
-	p.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.FormLayout(
+	p.host.Push(&pane.Page{IsPanel: true, Object: pane.FormLayout(
 		i18n.T("signin.recovery_codes"),
 		p.host.Back,
 		footer,

@@ -24,13 +24,21 @@ const backupPollInterval = 2 * time.Second
 
 // Backups shows the server's backups and their recovery sheet.
 type Backups struct {
-	Host *pane.Host
-	// HasUnstoredKey reports whether nobody has confirmed yet that the recovery sheet is stored.
-	HasUnstoredKey func() bool
+	Host   *pane.Host
+	Agenda *agenda.Service
 
 	state       pane.Remote[protocol.Backups]
-	wasStarted  bool // on this screen
+	shown       backupsModel
 	isPollArmed bool
+}
+
+// backupsModel leaves out the revision of the state, because a rebuild for each poll would disturb the user.
+type backupsModel struct {
+	state          protocol.Backups
+	isLoaded       bool
+	errorCode      string
+	wasStarted     bool // on this screen
+	hasUnstoredKey bool // nobody has confirmed yet that the recovery sheet is stored
 }
 
 // View returns the section, and requests its data.
@@ -57,7 +65,7 @@ func (b *Backups) View() *section.View {
 
 // Start asks the server for a backup. View must have been called.
 func (b *Backups) Start() {
-	b.state.Load(b.Host, protocol.StartBackup.At(), func(_ protocol.Backups, err error) { b.wasStarted = err == nil })
+	b.state.Load(b.Host, protocol.StartBackup.At(), func(_ protocol.Backups, err error) { b.shown.wasStarted = err == nil })
 }
 
 // model also polls while a backup is being made. It is called only while the section is shown, which ends the polling.
@@ -72,7 +80,11 @@ func (b *Backups) model() any {
 		})
 	}
 
-	return []any{b.state.Value, b.state.IsLoaded, device.ErrorCode(b.state.Err), b.wasStarted, b.HasUnstoredKey()}
+	b.shown.state = b.state.Value
+	b.shown.isLoaded = b.state.IsLoaded
+	b.shown.errorCode = device.ErrorCode(b.state.Err)
+	b.shown.hasUnstoredKey = b.Agenda.Meetings().Maintenance.RecoverySheet
+	return b.shown
 }
 
 // DescribeLastBackup says when the last backup was made, or that there is none if last is zero.
@@ -85,11 +97,11 @@ func DescribeLastBackup(last time.Time) string {
 
 func (b *Backups) build() []fyne.CanvasObject {
 	objects := b.state.Status()
-	state := b.state.Value
+	state := b.shown.state
 	if rows := b.statusRows(); len(rows) > 0 {
 		objects = append(objects, section.StatusList(rows...))
 	}
-	if b.state.IsLoaded && state.Folder == "" && !state.Postgres {
+	if b.shown.isLoaded && state.Folder == "" && !state.Postgres {
 		return append(objects, widget.EmptyState(icons.CloudOff, i18n.T("backups.off"), i18n.T("backups.off_help"), nil))
 	}
 	if len(state.Backups) == 0 {
@@ -113,15 +125,15 @@ func (b *Backups) build() []fyne.CanvasObject {
 }
 
 func (b *Backups) statusRows() (out []section.Status) {
-	state := b.state.Value
+	state := b.shown.state
 	if state.Folder != "" {
 		out = append(out, b.lastResult())
 	}
 	if state.Postgres {
-		out = append(out, postgresStatus(state.Last, b.Host.Now()))
+		out = append(out, postgresStatus(state.Last, time.Now()))
 	}
 
-	if b.HasUnstoredKey() {
+	if b.shown.hasUnstoredKey {
 		out = append(out, section.Status{
 			Severity: section.ToDo,
 			Title:    i18n.T("backups.store_sheet"),
@@ -158,7 +170,7 @@ func postgresStatus(last, now time.Time) section.Status {
 }
 
 func (b *Backups) lastResult() section.Status {
-	state := b.state.Value
+	state := b.shown.state
 	out := section.Status{Severity: section.Good, Title: DescribeLastBackup(state.Last), Detail: i18n.T("backups.help", state.Folder)}
 	switch {
 	case state.Running:
@@ -167,7 +179,7 @@ func (b *Backups) lastResult() section.Status {
 		out.Severity = section.Failed
 		out.Title = i18n.Join(" ", i18n.T(agenda.BackupMessageKey(state.Problem)), out.Title)
 		out.Detail = i18n.T("backups.problem_help")
-	case b.wasStarted:
+	case b.shown.wasStarted:
 		out.Title = i18n.T("backups.done") + " " + out.Title
 	case state.Last.IsZero():
 		out.Severity = section.ToDo
@@ -206,11 +218,9 @@ func (b *Backups) OpenRecoverySheet() {
 		}))
 	}
 
-	if h.Save != nil {
-		buttons.Add(section.Button("backups.save_sheet", icons.Download, func() {
-			h.Download(protocol.GetRecoverySheet.At(), "", f.ShowSaveError)
-		}))
-	}
+	buttons.Add(section.Button("backups.save_sheet", icons.Download, func() {
+		h.Download(protocol.GetRecoverySheet.At(), "", f.ShowSaveError)
+	}))
 
 	f.DismissLabel = i18n.T("common.close")
 	f.Open(
@@ -249,7 +259,7 @@ func (b *Backups) openRestoreSteps() {
 		command("phonghop-server backup-key replace"),
 	)
 
-	b.Host.Stack.Push(pane.Page{Object: page, IsPanel: true})
+	b.Host.Push(&pane.Page{Object: page, IsPanel: true})
 }
 
 func (b *Backups) openOtherDiskSteps() {
@@ -263,5 +273,5 @@ func (b *Backups) openOtherDiskSteps() {
 		command(b.state.Value.Folder),
 	)
 
-	b.Host.Stack.Push(pane.Page{Object: page, IsPanel: true})
+	b.Host.Push(&pane.Page{Object: page, IsPanel: true})
 }

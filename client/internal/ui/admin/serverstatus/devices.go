@@ -11,7 +11,6 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -59,12 +58,6 @@ func deviceProblems(serverVersion string, d protocol.DeviceState) (out []string)
 	return out
 }
 
-// Service is implemented by admin.RoomService.
-type Service interface {
-	People() admin.PeopleView
-	AddSignatureTrust(file desk.File, done func(protocol.SignatureTrust, error))
-}
-
 // CountDevices counts the devices that are connected, that are signed in, and that have a problem.
 func CountDevices(all protocol.AllDevices) (online, signedIn, withProblems int) {
 	for _, d := range all.Devices {
@@ -89,12 +82,12 @@ func parseProgramVersion(program string) string {
 
 type deviceList struct {
 	host    *pane.Host
-	service Service
+	service *admin.RoomService
 	devices pane.Remote[protocol.AllDevices]
 }
 
 // Devices returns the table of the devices that are signed in.
-func Devices(h *pane.Host, service Service) *section.View {
+func Devices(h *pane.Host, service *admin.RoomService) *section.View {
 	s := &deviceList{host: h, service: service}
 	s.devices.Load(h, protocol.ListDevices.At(), nil)
 	view := section.NewRemoteTable(&s.devices, s.list, s.openDevice)
@@ -173,36 +166,47 @@ func lastSeenText(d protocol.DeviceState) string {
 	return i18n.T("server_status.seen", section.FormatTime(d.Seen))
 }
 
+type deviceModel struct {
+	device                    protocol.DeviceState
+	personName, serverVersion string
+	err                       error
+}
+
 // openDevice shows the details and actions of one device.
 func (s *deviceList) openDevice(id string) {
-	h := s.host
-	h.PushPanel(func() (any, bool) {
+	var m deviceModel
+	load := func() (any, bool) {
 		d, ok := s.findDevice(id)
-		return []any{d, s.devices.Revision}, ok
-	}, func() fyne.CanvasObject {
-		d, _ := s.findDevice(id)
 		p, _ := s.service.People().Person(meeting.PersonID(d.Person))
-		objects := []fyne.CanvasObject{
-			widget.NewText(deviceName(d), widget.StyleHeading),
-			widget.NewText(p.Name, widget.StyleStrong),
-			widget.NewText(s.deviceDetailsText(d), widget.StyleSecondary),
-		}
+		m = deviceModel{device: d, personName: p.Name, serverVersion: s.devices.Value.Program, err: s.devices.Err}
+		return m, ok
+	}
 
-		for _, key := range deviceProblems(s.devices.Value.Program, d) {
-			objects = append(objects, widget.NewBanner(
-				widget.BannerNotice,
-				i18n.Join(". ", problemText(key, d), i18n.T(adviceTranslationKeysByProblem[key])),
-				"",
-				nil,
-			))
-		}
+	s.host.Push(&pane.Page{IsPanel: true, Load: load, Build: func() fyne.CanvasObject { return s.buildDevice(m) }})
+}
 
-		if s.devices.Err != nil {
-			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.devices.Err), "", nil))
-		}
+func (s *deviceList) buildDevice(m deviceModel) fyne.CanvasObject {
+	d := m.device
+	objects := []fyne.CanvasObject{
+		widget.NewText(deviceName(d), widget.StyleHeading),
+		widget.NewText(m.personName, widget.StyleStrong),
+		widget.NewText(s.deviceDetailsText(d), widget.StyleSecondary),
+	}
 
-		return pane.FormLayout(i18n.T("server_status.device"), h.Back, nil, append(objects, s.deviceButtons(d, p.Name)...)...)
-	})
+	for _, key := range deviceProblems(m.serverVersion, d) {
+		objects = append(objects, widget.NewBanner(
+			widget.BannerNotice,
+			i18n.Join(". ", problemText(key, d), i18n.T(adviceTranslationKeysByProblem[key])),
+			"",
+			nil,
+		))
+	}
+
+	if m.err != nil {
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(m.err), "", nil))
+	}
+
+	return pane.FormLayout(i18n.T("server_status.device"), s.host.Back, nil, append(objects, s.deviceButtons(d, m.personName)...)...)
 }
 
 func (s *deviceList) findDevice(id string) (protocol.DeviceState, bool) {

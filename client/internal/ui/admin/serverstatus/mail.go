@@ -45,7 +45,7 @@ func MailSetup(h *pane.Host) (view func() *section.View, openForm func()) {
 
 func (p *mailPage) view() *section.View {
 	p.settings.Load(p.host, protocol.GetMailSettings.At(), nil)
-	view := section.NewColumn(func() any { return []int{p.settings.Revision, p.test.Revision} }, p.build)
+	view := section.NewColumn(func() any { return p.settings.Revision + p.test.Revision }, p.build) // both only increase
 	view.Actions = p.actions
 	return view
 }

@@ -4,12 +4,14 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/desk/deskui"
@@ -18,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -26,26 +29,30 @@ import (
 // trustPage lists the certificates and revocation lists that the room checks PDF signatures against.
 type trustPage struct {
 	host    *pane.Host
-	service Service
+	service *admin.RoomService
 	trust   pane.Remote[protocol.SignatureTrust]
-
-	timestampTest protocol.TimestampServerStatus
-
-	isSaving     bool
-	wasSaved     bool
-	failedFile   string // name of the file that changeErr is about, if any
-	changeErr    error
-	changeNumber int // counts the changes, to redraw after each
+	trustModel
 }
 
-// Trust returns the table of trusted certificates and revocation lists. pickFiles lets the user choose more.
-func Trust(h *pane.Host, service Service, pickFiles func(onChosen func([]desk.File))) *section.View {
-	p := &trustPage{host: h, service: service}
+type trustModel struct {
+	revision      int // of trust
+	timestampTest protocol.TimestampServerStatus
+
+	isSaving   bool
+	wasSaved   bool
+	failedFile string // name of the file that changeErr is about, if any
+	changeErr  error
+}
+
+// Trust returns the table of trusted certificates and revocation lists.
+func Trust(env shell.Env, h *pane.Host) *section.View {
+	p := &trustPage{host: h, service: env.RoomAdmin}
+	files := env.Shell.Files.WithExtensions(admin.TrustFileExtensions...)
 	p.trust.Load(h, protocol.GetSignatureTrust.At(), nil)
-	view := section.NewTable(func() any { return []any{p.trust.Revision, p.changeNumber, p.isSaving} }, p.list, p.openEntry)
+	view := section.NewTable(p.load, p.list, p.openEntry)
 
 	view.Actions = func() section.Actions {
-		add := section.Action("trust.add", icons.Upload, func() { pickFiles(p.addFiles) })
+		add := section.Action("trust.add", icons.Upload, func() { files.Pick(true, p.addFiles) })
 		if p.isSaving {
 			add.Run = nil
 		}
@@ -53,6 +60,11 @@ func Trust(h *pane.Host, service Service, pickFiles func(onChosen func([]desk.Fi
 	}
 
 	return view
+}
+
+func (p *trustPage) load() any {
+	p.revision = p.trust.Revision
+	return p.trustModel
 }
 
 func (p *trustPage) list() section.Listing {
@@ -73,7 +85,7 @@ func (p *trustPage) list() section.Listing {
 			overdue = i18n.T("trust.outdated")
 		}
 
-		if e.ValidUntil.IsZero() || !e.ValidUntil.Before(p.host.Now()) {
+		if e.ValidUntil.IsZero() || !e.ValidUntil.Before(time.Now()) {
 			overdue = ""
 		}
 
@@ -146,49 +158,52 @@ func (p *trustPage) openEntry(id string) {
 
 	e := p.trust.Value.Entries[slices.IndexFunc(p.trust.Value.Entries, func(e protocol.TrustEntry) bool { return e.ID == id })]
 	h := p.host
-	h.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(entrySummary(e), widget.StyleBody)}
-		title := i18n.T("trust.lists")
+	h.Push(&pane.Page{
+		IsPanel: true,
+		Build: func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(entrySummary(e), widget.StyleBody)}
+			title := i18n.T("trust.lists")
 
-		effect := i18n.T("trust.remove_list_help")
-		if e.Kind == protocol.TrustCertificate {
-			title = i18n.T("trust.certificates")
-			effect = i18n.T("trust.remove_certificate_help")
-			objects = append(objects,
-				widget.NewText(i18n.T("trust.issuer", e.Issuer), widget.StyleBody),
-				widget.NewText(i18n.T("trust.fingerprint"), widget.StyleSecondary),
-				widget.NewText(deskui.FormatFingerprint(e.ID), widget.StyleBody),
-			)
-		} else if !e.ValidUntil.IsZero() {
-			objects = append(objects, widget.NewText(
-				i18n.T("trust.next_list", datefmt.Date(e.ValidUntil.In(workday.VietnamTimeZone))),
-				widget.StyleBody,
-			))
-		}
+			effect := i18n.T("trust.remove_list_help")
+			if e.Kind == protocol.TrustCertificate {
+				title = i18n.T("trust.certificates")
+				effect = i18n.T("trust.remove_certificate_help")
+				objects = append(objects,
+					widget.NewText(i18n.T("trust.issuer", e.Issuer), widget.StyleBody),
+					widget.NewText(i18n.T("trust.fingerprint"), widget.StyleSecondary),
+					widget.NewText(deskui.FormatFingerprint(e.ID), widget.StyleBody),
+				)
+			} else if !e.ValidUntil.IsZero() {
+				objects = append(objects, widget.NewText(
+					i18n.T("trust.next_list", datefmt.Date(e.ValidUntil.In(workday.VietnamTimeZone))),
+					widget.StyleBody,
+				))
+			}
 
-		if e.FromFolder {
-			return pane.FormLayout(
-				title,
-				h.Back,
-				nil,
-				append(objects, widget.NewText(i18n.T("trust.from_folder"), widget.StyleSecondary))...,
-			)
-		}
+			if e.FromFolder {
+				return pane.FormLayout(
+					title,
+					h.Back,
+					nil,
+					append(objects, widget.NewText(i18n.T("trust.from_folder"), widget.StyleSecondary))...,
+				)
+			}
 
-		remove := widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, func() {
-			h.Confirm(widget.Confirmation{
-				Title:       i18n.T("trust.remove_ask", e.Name),
-				HelpText:    effect,
-				YesLabel:    i18n.T("trust.remove"),
-				NoLabel:     i18n.T("common.cancel"),
-				Destructive: true,
-			}, func() {
-				h.Back()
-				pane.Fetch(h, protocol.RemoveSignatureTrust.At(e.ID), p.beginChange("", nil))
-			})
-		}).WithIcon(icons.Trash2)
+			remove := widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, func() {
+				h.Confirm(widget.Confirmation{
+					Title:       i18n.T("trust.remove_ask", e.Name),
+					HelpText:    effect,
+					YesLabel:    i18n.T("trust.remove"),
+					NoLabel:     i18n.T("common.cancel"),
+					Destructive: true,
+				}, func() {
+					h.Back()
+					pane.Fetch(h, protocol.RemoveSignatureTrust.At(e.ID), p.beginChange("", nil))
+				})
+			}).WithIcon(icons.Trash2)
 
-		return pane.FormLayout(title, h.Back, widget.NewWrappingRow(theme.Gap, remove), objects...)
+			return pane.FormLayout(title, h.Back, widget.NewWrappingRow(theme.Gap, remove), objects...)
+		},
 	})
 }
 
@@ -215,7 +230,6 @@ func (p *trustPage) beginChange(fileName string, remaining []desk.File) func(pro
 			p.wasSaved = err == nil
 			p.failedFile = fileName
 			p.changeErr = err
-			p.changeNumber++
 			if err == nil {
 				p.trust.Set(entries)
 				p.addFiles(remaining)

@@ -10,33 +10,31 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/admin/section"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/protocol"
 )
 
-// Service is implemented by admin.RoomService.
-type Service interface {
-	SaveTemplate(kind string, file desk.File, done func(error))
-}
-
 type screen struct {
-	host     *pane.Host
-	service  Service
-	pickFile func(onChosen func([]desk.File))
-	all      pane.Remote[protocol.OfficialTemplates]
+	host    *pane.Host
+	service *admin.RoomService
+	files   filepicker.FileDialogs
+	all     pane.Remote[protocol.OfficialTemplates]
 	// problem stays in the open panel, because the user needs it while correcting the file in Word.
 	problem string
 }
 
-// New creates the section and requests its data. pickFile lets the user choose a Word file.
-func New(h *pane.Host, service Service, pickFile func(onChosen func([]desk.File))) *section.View {
-	s := &screen{host: h, service: service, pickFile: pickFile}
+// New creates the section and requests its data.
+func New(env shell.Env, h *pane.Host) *section.View {
+	s := &screen{host: h, service: env.RoomAdmin, files: env.Shell.Files.WithExtensions(".docx", ".doc")}
 	s.all.Load(h, protocol.ListTemplates.At(), nil)
 	return section.NewRemoteTable(&s.all, s.list, s.open)
 }
@@ -68,21 +66,32 @@ func (s *screen) list() section.Listing {
 	return l
 }
 
-func (s *screen) open(kind string) {
-	s.problem = ""
-	s.host.PushPanel(func() (any, bool) { return []any{s.find(kind), s.problem}, true }, func() fyne.CanvasObject { return s.build(kind) })
+type panelModel struct {
+	template protocol.OfficialTemplate
+	problem  string
 }
 
-func (s *screen) build(kind string) fyne.CanvasObject {
-	t := s.find(kind)
+func (s *screen) open(kind string) {
+	s.problem = ""
+	var m panelModel
+	s.host.Push(&pane.Page{
+		IsPanel: true,
+		Load: func() (any, bool) {
+			m = panelModel{template: s.find(kind), problem: s.problem}
+			return m, true
+		},
+		Build: func() fyne.CanvasObject { return s.build(kind, m) },
+	})
+}
+
+func (s *screen) build(kind string, m panelModel) fyne.CanvasObject {
+	t := m.template
 	chooseKey := "official.own_choose"
 
 	actions := widget.NewWrappingRow(theme.Gap)
-	if s.host.Save != nil {
-		actions.Add(section.Button("official.own_sample", icons.Download, func() {
-			s.host.Download(protocol.GetSampleTemplate.At(kind), "", s.showResult)
-		}))
-	}
+	actions.Add(section.Button("official.own_sample", icons.Download, func() {
+		s.host.Download(protocol.GetSampleTemplate.At(kind), "", s.showResult)
+	}))
 
 	if t.ReportKind != "" {
 		chooseKey = "official.own_replace"
@@ -90,7 +99,7 @@ func (s *screen) build(kind string) fyne.CanvasObject {
 	}
 
 	choose := widget.NewButton(i18n.T(chooseKey), widget.ButtonFilled, func() {
-		s.pickFile(func(files []desk.File) {
+		s.files.Pick(false, func(files []desk.File) {
 			if len(files) > 0 {
 				s.service.SaveTemplate(kind, files[0], s.host.Lifecycle.MainThreadCallback(s.showResult))
 			}
@@ -98,8 +107,8 @@ func (s *screen) build(kind string) fyne.CanvasObject {
 	}).WithIcon(icons.Upload)
 
 	var notices []fyne.CanvasObject
-	if s.problem != "" {
-		notices = append(notices, widget.NewBanner(widget.BannerError, s.problem, "", nil))
+	if m.problem != "" {
+		notices = append(notices, widget.NewBanner(widget.BannerError, m.problem, "", nil))
 	}
 
 	fields := "{{" + strings.Join(protocol.TemplateFields(kind), "}}, {{") + "}}"

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -11,6 +12,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/home/meetinglist"
@@ -41,7 +43,7 @@ type calendar struct {
 	// invitationCount is OrgView.UnitInvitations at the last request. The meetings are fetched again when it changes.
 	invitationCount int
 	// pickerOver is the page over which the first response opens the picker of who attends, or nil.
-	pickerOver fyne.CanvasObject
+	pickerOver pane.View
 	// The filters. The server applies role. phaseKey is a value of agenda.MeetingRow.PhaseKey.
 	role     protocol.UnitRole
 	body     org.BodyID
@@ -57,7 +59,7 @@ func (up *Pages) openCalendar(unit org.UnitID, opensPicker bool) {
 	})
 
 	if opensPicker {
-		c.pickerOver = up.host.Stack.Top().Object
+		c.pickerOver = up.host.Stack.Top()
 	}
 
 	c.fetch()
@@ -100,7 +102,7 @@ func (c *calendar) build(v admin.OrgView) fyne.CanvasObject {
 	case c.loaded && len(rows) == 0:
 		objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), "", nil))
 	case c.loaded:
-		objects = append(objects, c.list.Build(rows, c.host.Now())...)
+		objects = append(objects, c.list.Build(rows, time.Now())...)
 	case c.errorCode == "":
 		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 	default:
@@ -209,7 +211,7 @@ func (c *calendar) pickAttendees(p *page, m admin.UnitMeeting, unit org.UnitID) 
 }
 
 func (c *calendar) openRequestedPicker() {
-	isRequested := c.pickerOver == c.host.Stack.Top().Object
+	isRequested := c.pickerOver == c.host.Stack.Top()
 	c.pickerOver = nil
 	if !isRequested {
 		return
@@ -250,7 +252,7 @@ func (c *calendar) openMeeting(id string) {
 
 		if slices.Contains(m.Roles, meeting.Secretary) {
 			objects = append(objects, widget.NewWrappingRow(0, section.Button("common.open", icons.Calendar, func() {
-				c.links.OpenMeeting(id)
+				c.shell.Go(route.Meeting{ID: id})
 			})))
 		}
 
@@ -259,5 +261,5 @@ func (c *calendar) openMeeting(id string) {
 }
 
 func (c *calendar) dayOf(m admin.UnitMeeting) org.Date {
-	return meeting.Description{Starts: m.Starts}.Day(c.host.Now())
+	return meeting.Description{Starts: m.Starts}.Day(time.Now())
 }

@@ -36,8 +36,8 @@ func (up *Pages) OpenIssuing(body org.BodyID) {
 	}
 }
 
-// Office returns the section with the names of the office. rename opens the form for the name that devices show.
-func (up *Pages) Office(rename func()) *section.View {
+// Office returns the section with the names of the office.
+func (up *Pages) Office() *section.View {
 	view := section.NewColumn(func() any { return up.service.Org() }, func() []fyne.CanvasObject {
 		room := up.service.Org().Room
 		l := section.Listing{Notes: []fyne.CanvasObject{section.Note(i18n.T("letterhead.where"))}, Columns: []table.Column{
@@ -52,7 +52,7 @@ func (up *Pages) Office(rename func()) *section.View {
 		}
 
 		name := widget.NewWrappingRow(theme.Gap, widget.NewText(i18n.Join(": ", i18n.T("desk.room_name"), room.Name), widget.StyleBody),
-			widget.NewButton(i18n.T("library.rename"), widget.ButtonPlain, rename).WithIcon(icons.Pencil))
+			widget.NewButton(i18n.T("library.rename"), widget.ButtonPlain, up.room.EditRoomName).WithIcon(icons.Pencil))
 		return []fyne.CanvasObject{name, l.Inline(func(id string) { up.editLetterhead(room.Org.Units[org.UnitID(id)]) })}
 	})
 

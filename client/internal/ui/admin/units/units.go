@@ -12,7 +12,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/ui/admin/roomadmin"
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/kit/form"
@@ -21,47 +21,31 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/meeting"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/org"
-	"phonghop/shared/protocol"
 )
-
-// Service is implemented by admin.RoomService.
-type Service interface {
-	Org() admin.OrgView
-	ChangeOrg(c org.Change, done func(error))
-	SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
-	CreatePerson(request protocol.CreatePersonRequest, done func(error)) meeting.PersonID
-	PreviewImport(file desk.File, done func(protocol.ImportPreview, error))
-	ApplyImport(preview protocol.ImportPreview, done func(error))
-	UnitMeetings(unit org.UnitID, role protocol.UnitRole, done func([]admin.UnitMeeting, error))
-}
-
-// Links connects the pages to other screens.
-type Links struct {
-	// PickWorkbook lets the user choose an XLSX file.
-	PickWorkbook func(onChosen func([]desk.File))
-	// AddPeople adds people to the roster and shows their new PINs.
-	AddPeople func([]protocol.CreatePersonRequest)
-	// OpenMeeting opens a meeting of which the user is a secretary.
-	OpenMeeting func(meetingID string)
-}
 
 // Pages opens the pages. Use it only on the main goroutine.
 type Pages struct {
+	shell   *shell.Shell
 	host    *pane.Host
-	service Service
-	links   Links
+	service *admin.RoomService
+	room    *roomadmin.Pages
 }
 
-// New creates the pages.
-func New(host *pane.Host, service Service, links Links) *Pages {
-	return &Pages{host: host, service: service, links: links}
+// New creates the pages. room adds the people of an imported workbook to the roster.
+func New(env shell.Env, host *pane.Host, room *roomadmin.Pages) *Pages {
+	return &Pages{shell: env.Shell, host: host, service: env.RoomAdmin, room: room}
 }
 
 // page is an open page that is built from the OrgView, and shows the error of its last request.
 type page struct {
 	*Pages
+	pageModel
+}
+
+type pageModel struct {
+	orgView   admin.OrgView
 	errorCode string
 	// version is increased when the page must be built again for another reason.
 	version int
@@ -69,26 +53,32 @@ type page struct {
 
 // push opens a side panel that stays open as long as exists is true. exists may be nil.
 func (up *Pages) push(exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) *page {
-	return up.pushWith(up.host.PushPanel, exists, build)
+	return up.pushPage(true, exists, build)
 }
 
 // pushWide opens a page that takes the whole width.
 func (up *Pages) pushWide(build func(*page, admin.OrgView) fyne.CanvasObject) {
-	up.pushWith(up.host.Push, nil, build)
+	up.pushPage(false, nil, build)
 }
 
-func (up *Pages) pushWith(
-	push func(func() (any, bool), func() fyne.CanvasObject),
-	exists func(org.State) bool,
-	build func(*page, admin.OrgView) fyne.CanvasObject,
-) *page {
+func (up *Pages) pushPage(isPanel bool, exists func(org.State) bool, build func(*page, admin.OrgView) fyne.CanvasObject) *page {
 	p := &page{Pages: up}
-	push(func() (any, bool) { return p.model(), exists == nil || exists(up.service.Org().Room.Org) },
-		func() fyne.CanvasObject { return build(p, up.service.Org()) })
+	up.host.Push(&pane.Page{
+		IsPanel: isPanel,
+		Load: func() (any, bool) {
+			m := p.model()
+			return m, exists == nil || exists(p.orgView.Room.Org)
+		},
+		Build: func() fyne.CanvasObject { return build(p, p.orgView) },
+	})
+
 	return p
 }
 
-func (p *page) model() any { return []any{p.service.Org(), p.errorCode, p.version} }
+func (p *page) model() any {
+	p.orgView = p.service.Org()
+	return p.pageModel
+}
 
 func (p *page) notices() []fyne.CanvasObject {
 	if p.errorCode == "" {
@@ -129,10 +119,10 @@ func (up *Pages) Tree() *section.View {
 	p := &page{Pages: up}
 	view := section.NewTable(p.model, p.listUnits, func(id string) { up.openUnit(org.UnitID(id)) })
 	view.Actions = func() section.Actions {
-		a := section.Actions{Buttons: []widget.MenuItem{section.Action("units.import", icons.Upload, p.importWorkbook)}}
-		if up.host.Save != nil {
-			a.Buttons = append(a.Buttons, section.Action("units.export", icons.Download, p.exportWorkbook))
-		}
+		a := section.Actions{Buttons: []widget.MenuItem{
+			section.Action("units.import", icons.Upload, p.importWorkbook),
+			section.Action("units.export", icons.Download, p.exportWorkbook),
+		}}
 		if up.service.Org().MayManage("") {
 			a.Next = section.Action("units.add", icons.Plus, func() { up.editUnit(org.Unit{}) })
 		}
@@ -166,7 +156,7 @@ func (p *page) listUnits() section.Listing {
 		},
 	}
 
-	v := p.service.Org()
+	v := p.orgView
 	structure := v.Room.Org
 	staff := map[org.UnitID]int{}
 	for id := range v.Room.People {

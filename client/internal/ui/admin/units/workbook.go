@@ -22,7 +22,7 @@ func (p *page) exportWorkbook() {
 }
 
 func (p *page) importWorkbook() {
-	p.links.PickWorkbook(func(files []desk.File) {
+	p.shell.Files.WithExtensions(".xlsx").Pick(false, func(files []desk.File) {
 		if len(files) > 0 {
 			p.service.PreviewImport(files[0], func(preview protocol.ImportPreview, err error) {
 				p.onResult(func() { p.openPreview(preview) })(err)
@@ -64,7 +64,7 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 			up.host.Back()
 		}
 		if len(batch) > 0 {
-			up.links.AddPeople(batch)
+			up.room.AddPeople(batch)
 		}
 	}
 

@@ -27,7 +27,6 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/controller"
-	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/server/servertest"
 	"phonghop/shared/discovery"
@@ -79,9 +78,6 @@ func Run(t *testing.T, test func(r *Room)) {
 			intercepts: map[string]http.HandlerFunc{},
 		}
 
-		fixedTime := clock.Now
-		clock.Now = time.Now
-		t.Cleanup(func() { clock.Now = fixedTime })
 		t.Cleanup(mainthread.ReplaceRunner(func(f func()) { r.mainQueue <- f }))
 		t.Cleanup(session.ReplaceDialer(r.network.Dial))
 

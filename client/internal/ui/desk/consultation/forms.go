@@ -23,7 +23,8 @@ import (
 )
 
 func (s *Screen) people() []device.PersonRow {
-	return slices.DeleteFunc(slices.Clone(s.People.People().People), func(p device.PersonRow) bool { return p.IsProjector || p.IsOutsider })
+	all := s.env.RoomAdmin.People().People
+	return slices.DeleteFunc(slices.Clone(all), func(p device.PersonRow) bool { return p.IsProjector || p.IsOutsider })
 }
 
 // contentForm edits everything of a draft except its documents and members.
@@ -38,7 +39,7 @@ type contentForm struct {
 }
 
 func (s *Screen) openContentForm() {
-	f := &contentForm{Form: form.New(s.host, "consultation", s.id), screen: s, draft: s.Desk.Draft(s.id)}
+	f := &contentForm{Form: form.New(s.host, "consultation", s.id), screen: s, draft: s.desk.Draft(s.id)}
 	f.title = f.AddInput(i18n.T("consultation.subject"), i18n.T("consultation.subject_hint"), f.draft.Title, true, meeting.MaxTitle)
 	f.note = f.AddInput(i18n.T("consultation.note"), "", f.draft.Note, false, meeting.MaxConsultationText)
 	f.workdays = f.AddInput(i18n.T("consultation.workdays"), "", strconv.Itoa(f.draft.Workdays), true, 2)
@@ -46,7 +47,7 @@ func (s *Screen) openContentForm() {
 	f.TextArea.SetText(strings.Join(f.draft.Questions, "\n"))
 
 	nobody := i18n.T("consultation.nobody")
-	if s.id == "" && len(s.Desk.Bodies()) > 0 { // Save then takes the body's chairman
+	if s.id == "" && len(s.desk.Bodies()) > 0 { // Save then takes the body's chairman
 		nobody = i18n.T("consultation.chairman_of_body")
 	}
 
@@ -60,7 +61,7 @@ func (s *Screen) openContentForm() {
 	f.Save = f.save
 	f.OnClosed = func() {
 		if s.id == "" {
-			s.leave()
+			s.env.Shell.Pop()
 		}
 	}
 
@@ -80,7 +81,7 @@ func (s *Screen) openContentForm() {
 
 // buildBodyChoice lets a new draft start from a standing body, if the office has any.
 func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
-	bodies := f.screen.Desk.Bodies()
+	bodies := f.screen.desk.Bodies()
 	if f.screen.id != "" || len(bodies) == 0 {
 		return nil
 	}
@@ -110,7 +111,7 @@ func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
 }
 
 func (f *contentForm) loadRules() {
-	f.rules = append([]poll.Rule{{}}, f.screen.Desk.Rules(f.draft.Body)...)
+	f.rules = append([]poll.Rule{{}}, f.screen.desk.Rules(f.draft.Body)...)
 	labels := []string{i18n.T("consultation.default_rule")}
 	for _, r := range f.rules[1:] {
 		label := i18n.T("vote.needs.nothing")
@@ -166,7 +167,7 @@ func (f *contentForm) save() error {
 	}
 
 	var err error
-	if s.id, err = s.Desk.Save(s.id, d); err == nil {
+	if s.id, err = s.desk.Save(s.id, d); err == nil {
 		f.Close()
 		s.showResult(nil)
 	}
@@ -184,9 +185,9 @@ func (s *Screen) openMemberPicker(v consultations.View) {
 	picker.MultiSelect = true
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, func() {
 		s.host.Back()
-		s.showResult(s.Desk.SetMembers(s.id, picker.SelectedIDs()))
+		s.showResult(s.desk.SetMembers(s.id, picker.SelectedIDs()))
 	})
-	s.host.Stack.Push(picker.Page(i18n.T("consultation.members"), s.host.Back, save, ""))
+	s.host.Push(picker.Page(i18n.T("consultation.members"), s.host.Back, save, ""))
 }
 
 // openDiscardForm asks why the draft is discarded, and then leaves the screen.
@@ -197,10 +198,10 @@ func (s *Screen) openDiscardForm() {
 	f.DismissLabel = i18n.T("common.back")
 
 	f.Save = func() error {
-		err := s.Commands.Submit(s.id, meeting.Discard{Reason: reason.Value()})
+		err := s.env.Device.Submit(s.id, meeting.Discard{Reason: reason.Value()})
 		if err == nil {
 			f.Close()
-			s.leave()
+			s.env.Shell.Pop()
 		}
 		return err
 	}
@@ -213,7 +214,7 @@ func (s *Screen) openRenameForm(id meeting.DocumentID, title, kind string) {
 	f := form.New(s.host, "consultation", "rename", s.id, string(id))
 	field := f.AddInput(i18n.T("desk.document_title"), "", title, true, meeting.MaxTitle)
 	f.Save = func() error {
-		err := s.Commands.Submit(s.id, meeting.RetitleDocument{
+		err := s.env.Device.Submit(s.id, meeting.RetitleDocument{
 			Item:     meeting.ConsultationItem,
 			Document: id,
 			Title:    field.Value(),
@@ -253,7 +254,7 @@ func (s *Screen) openRecusalForm(members []device.PersonRow) {
 	reason := f.AddInput(i18n.T("consultation.reason"), "", "", true, meeting.MaxRecusalReason)
 
 	f.Save = func() error {
-		err := s.Commands.Submit(s.id, meeting.DeclareRecusal{
+		err := s.env.Device.Submit(s.id, meeting.DeclareRecusal{
 			Item:   meeting.ConsultationItem,
 			Person: who.Selected(),
 			Reason: reason.Value(),

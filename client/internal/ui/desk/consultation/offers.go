@@ -9,24 +9,15 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// OfferService is implemented by consultations.Desk.
-type OfferService interface {
-	Offers(meetingID string) []consultations.Row
-	AddToAgenda(meetingID string, offer consultations.Row, done func(error))
-}
-
-// Offers proposes the results of consultations for the agenda of a meeting. It implements editor.AgendaOffers.
+// Offers proposes the results of consultations for the agenda of a meeting.
 type Offers struct {
-	Service OfferService
-	isBusy  bool // a request is running, so a second tap must not add a second item
+	Desk   consultations.Desk
+	isBusy bool // a request is running, so a second tap must not add a second item
 }
 
-// Model returns the data that Build shows.
-func (o *Offers) Model(meetingID string) any { return o.Service.Offers(meetingID) }
-
-// Build returns one banner per result. showResult is called on the main goroutine after the user has taken an offer.
-func (o *Offers) Build(meetingID string, showResult func(error)) (out []fyne.CanvasObject) {
-	for _, offer := range o.Service.Offers(meetingID) {
+// Build returns one banner per result of Desk.Offers. showResult is called on the main goroutine after the user has taken an offer.
+func (o *Offers) Build(meetingID string, offers []consultations.Row, showResult func(error)) (out []fyne.CanvasObject) {
+	for _, offer := range offers {
 		textKey := "consultation.offer"
 		if offer.SummaryHash == "" {
 			textKey = "consultation.offer_without_summary"
@@ -42,7 +33,7 @@ func (o *Offers) Build(meetingID string, showResult func(error)) (out []fyne.Can
 				return
 			}
 			o.isBusy = true
-			o.Service.AddToAgenda(meetingID, offer, func(err error) {
+			o.Desk.AddToAgenda(meetingID, offer, func(err error) {
 				mainthread.DoAfterTap(func() {
 					o.isBusy = false
 					showResult(err)

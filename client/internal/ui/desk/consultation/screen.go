@@ -12,10 +12,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/filepicker"
@@ -24,141 +23,122 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/poll"
 )
 
-// Services holds the feature services that the package uses.
-type Services struct {
-	Commands device.Submitter
-	Desk     DeskService
-	Device   DeviceService
-	People   PeopleService
-	Uploads  UploadService
-	Drafts   pane.DraftStore
-}
-
-// DeskService is implemented by consultations.Desk.
-type DeskService interface {
-	Consultation(id string) consultations.View
-	Draft(id string) consultations.Draft
-	Bodies() []org.Body
-	Rules(body org.BodyID) []poll.Rule
-	Save(id string, f consultations.Draft) (string, error)
-	SetMembers(id string, members []meeting.PersonID) error
-	UseBodyMembers(id string) error
-}
-
-// DeviceService is implemented by device.Device.
-type DeviceService interface{ OpenMeeting(id string) }
-
-// PeopleService is implemented by admin.RoomService.
-type PeopleService interface{ People() admin.PeopleView }
-
-// UploadService is implemented by desk.MeetingService.
-type UploadService interface {
-	AttachFile(id string, item meeting.ItemID, f desk.File) (uploadID string)
-	UploadsFor(id string) []desk.Upload
-	CancelUpload(uploadID string)
-}
+var _ = shell.Handle(func(env shell.Env, r route.PollEditor) { open(env, r.ID) })
 
 // Screen is the secretary's editor of one draft. All methods must be called on the main goroutine.
 type Screen struct {
-	// OpenDocument opens a document in the reader. It may be nil.
-	OpenDocument func(id string, item meeting.ItemID, doc meeting.DocumentID)
-	// OnSubmitted is called once when the consultation is no longer a draft. It must close the screen. It may be nil.
-	OnSubmitted func(id string)
-
-	Services
+	pane.BaseView
+	env     shell.Env
+	desk    consultations.Desk
 	host    *pane.Host
 	files   *filepicker.Picker
-	page    *pane.Component
 	scroll  *widget.Scroll
 	members *table.Table
-	id      string // empty until a new draft is saved
-	leave   func()
+
+	id          string // empty until a new draft is saved
+	model       model
+	isSubmitted bool // the consultation is no longer a draft
+}
+
+type model struct {
+	view    consultations.View
+	draft   consultations.Draft
+	uploads []desk.Upload
 	problem string // message of the last refused action
 }
 
-// New creates the screen for a consultation or, if id is "", for a new one. leave is called when the user leaves it.
-// The caller must call Close.
-func New(stack *pane.Stack, services Services, id string, files filepicker.FileChooser, leave func()) *Screen {
+// open shows the editor of a consultation or, if id is "", of a new one.
+func open(env shell.Env, id string) {
 	s := &Screen{
-		Services: services,
-		id:       id,
-		leave:    leave,
-		page:     pane.NewSpaceFillingComponent(),
-		scroll:   pane.NewScroll(),
-		members:  table.New(table.Column{}),
+		env:     env,
+		desk:    consultations.Desk{Service: env.Consultations},
+		host:    env.Shell.NewHost(),
+		scroll:  pane.NewScroll(),
+		members: table.New(table.Column{}),
+		id:      id,
 	}
 
 	s.members.SetParentScroll(s.scroll)
-	s.host = pane.NewHost(nil, services.Drafts, s.Refresh)
-	s.host.Stack = stack
-	s.files = filepicker.New(s.host, files)
-	stack.SetBase(s.page.Object)
+	s.files = filepicker.New(s.host, env.Shell.Files)
 
 	if id == "" {
+		env.Shell.Push(s)
 		s.openContentForm()
 	} else {
-		services.Device.OpenMeeting(id)
+		env.Device.OpenMeeting(id)
+		env.Shell.Push(s)
 	}
-
-	s.Refresh()
-	return s
 }
+
+// EditedPollID returns the ID of the consultation, or "" until a new one is saved.
+func (s *Screen) EditedPollID() string { return s.id }
+
+// Title implements pane.View.
+func (*Screen) Title() string { return i18n.T("consultation.title") }
 
 // Close ends the screen. Uploads continue in the background.
 func (s *Screen) Close() { s.host.Close() }
 
-// Refresh shows the current state of the services.
-func (s *Screen) Refresh() {
-	v := s.Desk.Consultation(s.id)
-	draft := s.Desk.Draft(s.id)
-	uploads := s.Uploads.UploadsFor(s.id)
-
-	if onSubmitted := s.OnSubmitted; v.Loaded && !v.IsDraft() && onSubmitted != nil {
-		s.OnSubmitted = nil
-		s.host.Lifecycle.RunOnMainThread(func() { onSubmitted(s.id) })
+// Model implements pane.View.
+func (s *Screen) Model() any {
+	m := &s.model
+	m.view = s.desk.Consultation(s.id)
+	m.draft = s.desk.Draft(s.id)
+	m.uploads = s.env.MeetingAdmin.UploadsFor(s.id)
+	for i := range m.uploads {
+		m.uploads[i].SentBytes = 0 // the row shows only the stage
 	}
 
-	for i := range uploads {
-		uploads[i].SentBytes = 0 // the row shows only the stage
+	if m.view.Loaded && !m.view.IsDraft() && !s.isSubmitted {
+		s.isSubmitted = true
+		s.host.Lifecycle.RunOnMainThread(s.showPoll)
 	}
 
-	s.page.RebuildIfChanged([]any{v, draft, uploads, s.problem}, func() fyne.CanvasObject { return s.build(v, draft, uploads) })
-	s.host.Stack.Refresh()
+	return s.model
+}
+
+// showPoll replaces the editor with the page of the consultation, unless the user has opened a document meanwhile.
+func (s *Screen) showPoll() {
+	if s.env.Shell.TopView() == s {
+		s.env.Shell.Pop()
+		s.env.Shell.Go(route.Poll{ID: s.id, IsSubmitted: true})
+	}
 }
 
 // showResult shows the error of an action, or clears the last one.
 func (s *Screen) showResult(err error) {
-	s.problem = ""
+	s.model.problem = ""
 	if err != nil {
-		s.problem = i18n.ErrorMessage(err)
+		s.model.problem = i18n.ErrorMessage(err)
 	}
-	s.Refresh()
+	s.host.Refresh()
 }
 
-func (s *Screen) send(cmd meeting.Command) { s.showResult(s.Commands.Submit(s.id, cmd)) }
+func (s *Screen) send(cmd meeting.Command) { s.showResult(s.env.Device.Submit(s.id, cmd)) }
 
 // Lengths at 100 % scale.
 const minMainWidth, membersWidth = 520, 520
 
-func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads []desk.Upload) fyne.CanvasObject {
-	h := widget.PageHeader{Title: cmp.Or(v.Title, i18n.T("consultation.new")), Context: i18n.T("place.opinions"), OnBack: s.leave}
+// Draw implements pane.View.
+func (s *Screen) Draw() fyne.CanvasObject {
+	v := s.model.view
+	h := widget.PageHeader{Title: cmp.Or(v.Title, i18n.T("consultation.new")), Context: i18n.T("place.opinions"), OnBack: s.env.Shell.Pop}
 	main := widget.Column(theme.Gap)
 
 	notices := deskui.ConnectionBanners(v.Status)
-	if s.problem != "" {
-		notices = append(notices, widget.NewBanner(widget.BannerError, s.problem, "", nil))
+	if s.model.problem != "" {
+		notices = append(notices, widget.NewBanner(widget.BannerError, s.model.problem, "", nil))
 	}
 
 	var body fyne.CanvasObject = main
 	if v.Loaded && v.IsDraft() {
 		h.Chip = widget.NewChip(i18n.T(consultations.StageTranslationKey(v.Stage)), widget.ChipNeutral)
-		s.addActions(&h, uploads)
-		main.Objects = s.buildDraft(v, draft, uploads)
+		s.addActions(&h, s.model.uploads)
+		main.Objects = s.buildDraft(v, s.model.draft, s.model.uploads)
 		body = pane.WithSideColumn(main, s.buildMembers(v), minMainWidth, membersWidth)
 	} else if s.id != "" {
 		main.Add(widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil))
@@ -189,7 +169,7 @@ func (s *Screen) buildContent(draft consultations.Draft) fyne.CanvasObject {
 	}
 
 	summary := i18n.T("consultation.content_summary", len(draft.Questions), draft.Workdays)
-	if leader, ok := s.People.People().Person(draft.Leader); ok {
+	if leader, ok := s.env.RoomAdmin.People().Person(draft.Leader); ok {
 		summary += "\n" + i18n.Join(": ", i18n.T("consultation.leader"), leader.Name)
 	}
 
@@ -210,7 +190,7 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 			widget.BannerNotice,
 			i18n.T("consultation.differs_from_body"),
 			i18n.T("consultation.use_body"),
-			func() { s.showResult(s.Desk.UseBodyMembers(s.id)) },
+			func() { s.showResult(s.desk.UseBodyMembers(s.id)) },
 		))
 	}
 
@@ -222,16 +202,14 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 			Subtitle: i18n.T("consultation.pages", d.PageCount),
 			Compact:  true,
 		}, func() {
-			if s.OpenDocument != nil {
-				s.OpenDocument(s.id, d.Item, d.ID)
-			}
+			s.env.Shell.Go(route.ItemDocument{Meeting: s.id, Item: d.Item, Document: d.ID})
 		})
 
 		openRename := func() { s.openRenameForm(d.ID, d.Title, d.Kind) }
 		rename := widget.NewIconButton(icons.Pencil, i18n.T("desk.rename"), openRename)
 
 		out = append(out, widget.Row(theme.Gap, 0, card, rename, widget.NewIconButton(icons.Trash2, i18n.T("common.remove"), func() {
-			s.showResult(s.Commands.Submit(s.id, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: d.ID}))
+			s.showResult(s.env.Device.Submit(s.id, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: d.ID}))
 		})))
 		if !strings.ContainsFunc(d.Title, func(r rune) bool { return r > unicode.MaxASCII }) { // probably a file's name
 			out = append(out, widget.NewBanner(
@@ -250,17 +228,17 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 	return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.add_documents"), widget.ButtonTinted, func() {
 		s.files.PickFiles(true, func(files []desk.File) {
 			for _, f := range files {
-				s.Uploads.AttachFile(s.id, meeting.ConsultationItem, f)
+				s.env.MeetingAdmin.AttachFile(s.id, meeting.ConsultationItem, f)
 			}
-			s.Refresh()
+			s.host.Refresh()
 		})
 	}).WithIcon(icons.Upload)))
 }
 
 func (s *Screen) buildUpload(u desk.Upload) fyne.CanvasObject {
 	dismiss := func() {
-		s.Uploads.CancelUpload(u.ID)
-		s.Refresh()
+		s.env.MeetingAdmin.CancelUpload(u.ID)
+		s.host.Refresh()
 	}
 	switch u.Stage {
 	case desk.UploadFailed:

@@ -1,92 +1,50 @@
-// Package deskscreen connects the tabs of the secretary's desk (package editor) and the forms for a meeting's details
-// (package meetingform) to the shell. The parts of the editor share a meetingedit.Session.
+// Package deskscreen connects the tabs of the secretary's desk (package editor) to a meeting's page and to the window. The parts of
+// the editor share a meetingedit.Session.
 //
-// Each package of the desk declares the methods that it needs from the feature services. Their done callbacks are called
-// later, on any goroutine. Requests without logic of their own are sent through a pane.Host.
+// The done callbacks of the feature services are called later, on any goroutine. Requests without logic of their own are sent through
+// a pane.Host.
 package deskscreen
 
 import (
-	"phonghop/client/internal/ui/admin/auditlog"
-	"phonghop/client/internal/ui/admin/roomadmin"
-	"phonghop/client/internal/ui/admin/rules"
-	"phonghop/client/internal/ui/admin/units"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/ui/desk/editor"
-	"phonghop/client/internal/ui/desk/meetingform"
-	"phonghop/client/internal/ui/filepicker"
-	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/shell"
 )
 
-// Services holds the feature services that the package uses.
-type Services struct {
-	Device       pane.Sender
-	Drafts       pane.DraftStore
-	Editor       editor.Services
-	MeetingForms meetingform.Services
-	Room         roomadmin.Services
-	Rules        rules.Service
-	Units        units.Service
-}
-
-// Options connects a Desk to the window.
-type Options struct {
-	shell.NavigationCallbacks
-	// ShowTab brings one of the desk's tabs to the front.
-	ShowTab func(pane.Tab)
-	Files   filepicker.FileChooser
-	// SaveFile and PrintFile are those of pane.Host.
-	SaveFile, PrintFile func(name string, data []byte, done func(error))
-	// Votes shows the votes of an item. It may be nil.
-	Votes editor.VotesPanel
-}
-
-// Desk implements shell.MeetingDesk. Use it only on the main goroutine.
+// Desk holds the tabs with which a secretary prepares a meeting. Use it only on the main goroutine.
 type Desk struct {
 	*editor.Editor
-	host  *pane.Host
-	votes editor.VotesPanel
+	drops   *fileDrops
+	isOnTop func() bool
 }
 
-// New creates the desk of a meeting. The caller must call Close.
-func New(services Services, meetingID string, o Options) *Desk {
-	host := pane.NewHost(services.Device, services.Drafts, o.Update)
-	host.Stack = o.Stack
-	host.Save = o.SaveFile
-	host.Print = o.PrintFile
+// New creates the desk of a meeting. show brings one of its tabs to the front, and isOnTop reports whether the meeting's page is the
+// top screen. The caller must call Close.
+func New(env shell.Env, meetingID string, show func(pane.Tab), isOnTop func() bool) *Desk {
+	drops := shell.State[fileDrops](env.Shell)
+	d := &Desk{Editor: editor.New(env, meetingID, show), drops: drops, isOnTop: isOnTop}
 
-	if o.Votes != nil {
-		o.Votes.Attach(o.Stack)
-	}
-
-	openLog := func(title, hash string) {
-		auditlog.New(host, services.Editor.RoomAdmin, true, auditlog.Filter{File: hash}).
-			Push(host, i18n.Join(": ", i18n.T("audit.who_opened"), title))
-	}
-	bodies := units.New(host, services.Units, units.Links{})
-	people := roomadmin.New(host, services.Room)
-
-	return &Desk{host: host, votes: o.Votes, Editor: editor.New(host, meetingID, services.Editor, editor.Options{
-		MeetingForms:   meetingform.New(host, services.MeetingForms, o.OpenNewMeeting),
-		FilePicker:     filepicker.New(host, o.Files),
-		OnOpenLog:      openLog,
-		Votes:          o.Votes,
-		ShowTab:        o.ShowTab,
-		OnOpenDocument: o.OpenDocument,
-		OnOpenFile:     o.OpenFile,
-		OnOpenOfficial: o.OpenOfficial,
-		OnOpenRules:    rules.New(host, services.Rules).Open,
-		OnOpenBody:     bodies.OpenBody,
-		OnOpenIssuing:  bodies.OpenIssuing,
-		OnImportPeople: people.OpenPeopleImportPage,
-		OnOpenPerson:   people.OpenPersonForm,
-	})}
+	drops.desks = append(drops.desks, d)
+	env.Shell.Window.SetOnDropped(drops.handle)
+	return d
 }
 
-// Close saves the valid input of an open autosaving form. Later responses are ignored, and uploads continue.
+// Close closes the editor. It does not remove the window's drop handler, because the window may already be destroyed when the program
+// exits.
 func (d *Desk) Close() {
-	d.host.Close()
-	if d.votes != nil {
-		d.votes.Close()
+	d.drops.desks = slices.DeleteFunc(d.drops.desks, func(other *Desk) bool { return other == d })
+	d.Editor.Close()
+}
+
+// fileDrops passes the files that are dropped on the window to the open desk whose meeting is shown.
+type fileDrops struct{ desks []*Desk }
+
+func (f *fileDrops) handle(_ fyne.Position, files []fyne.URI) {
+	if n := len(f.desks); n > 0 && f.desks[n-1].isOnTop() {
+		f.desks[n-1].DropFiles(files)
 	}
 }

@@ -58,7 +58,7 @@ func (p *PersonPicker) SelectedIDs() []meeting.PersonID {
 }
 
 // Page returns the picker as a page, with footer as its button. emptyText is shown if there are no people.
-func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObject, emptyText string) pane.Page {
+func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObject, emptyText string) *pane.Page {
 	p.searchField = input.NewSearchField("desk.find_name")
 	p.note = widget.NewText("", widget.StyleSecondary)
 	p.emptyText = emptyText
@@ -83,9 +83,9 @@ func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObje
 	p.body = pane.WideLayout(title, onLeave, widget.DialogButtons(footer), objects...)
 	p.refreshList()
 
-	page := pane.Page{Object: p.body, IsPanel: true}
+	page := &pane.Page{Object: p.body, IsPanel: true}
 	if !render.IsPhoneOrTablet() {
-		page.InitialFocus = p.searchField.Focusable()
+		page.Focus = p.searchField.Focusable()
 	}
 
 	return page

@@ -21,7 +21,7 @@ func ShowPIN(h *pane.Host, name, pin string) {
 // ShowPINOrAdmissionCode opens a page that shows a PIN or an admission code in large digits.
 func ShowPINOrAdmissionCode(h *pane.Host, title, heading, digits, help string) {
 	h.Stack.Push(
-		pane.Page{
+		&pane.Page{
 			IsPanel: true,
 			Object: pane.FormLayout(
 				title,

@@ -1,7 +1,6 @@
 package documents
 
 import (
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -64,7 +63,7 @@ type fileAssignmentPage struct {
 	manualChangeCount     int  // counts manual changes
 	header                *pane.Component
 	footer                *pane.Component
-	lastDrawnModel        []any
+	list                  *pane.Component // only tracks the table's model
 	page                  fyne.CanvasObject
 	uploadButton          *widget.Button
 	itemsByID             map[meeting.ItemID]agenda.ItemRow
@@ -78,6 +77,7 @@ func (d *Section) openFileAssignmentPage(files []desk.File, fallbackItem meeting
 		section:           d,
 		rejectedFileNames: rejectedNames,
 		filesOverLimit:    max(len(files)-filepicker.MaxFiles, 0),
+		list:              pane.NewComponent(),
 		header:            pane.NewComponent(),
 		footer:            pane.NewComponent(),
 	}
@@ -92,7 +92,7 @@ func (d *Section) openFileAssignmentPage(files []desk.File, fallbackItem meeting
 	x.table.OnSelectionChanged = func() {}
 	x.refresh()
 	x.page = pane.WideLayout(i18n.T("desk.files_sort"), d.host.Back, x.footer.Object(), x.header.Object(), x.table)
-	d.host.Stack.Push(pane.Page{Object: x.page, Refresh: x.refresh, InitialFocus: x.uploadButton})
+	d.host.Push(&pane.Page{Object: x.page, Load: x.load, Focus: x.uploadButton})
 }
 
 // matchFiles finds the agenda item for each file. If two files have equal names and sizes, the second file is uploaded
@@ -100,7 +100,7 @@ func (d *Section) openFileAssignmentPage(files []desk.File, fallbackItem meeting
 func (x *fileAssignmentPage) matchFiles(files []desk.File, fallbackItem meeting.ItemID) {
 	find := filematch.New(
 		x.section.meeting.View.Items,
-		x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds),
+		x.section.env.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds),
 	)
 	renumbered := find.WithoutFormalities(files)
 	sizes := map[string][]int64{}
@@ -161,34 +161,48 @@ func (x *fileAssignmentPage) countFilesToUploadAndReview() (uploadCount, reviewC
 	return uploadCount, reviewCount
 }
 
-// refresh updates the page and reports whether it should stay open.
-func (x *fileAssignmentPage) refresh() bool {
-	d := x.section
-	model := []any{x.manualChangeCount, x.showOnlyFilesToReview, agendaItemSummaries(d.meeting.View), pane.CurrentDisplaySettings()}
-	if reflect.DeepEqual(x.lastDrawnModel, model) {
-		return d.meeting.View.CanEdit
-	}
+// assignmentList is the model of the table. The files themselves cannot be compared, so it counts their changes.
+type assignmentList struct {
+	items             []agendaItemSummary
+	onlyFilesToReview bool
+	manualChangeCount int
+}
 
-	x.lastDrawnModel = model
-	x.itemsByID = make(map[meeting.ItemID]agenda.ItemRow, len(d.meeting.View.Items))
-	for _, i := range d.meeting.View.Items {
+// reviewFilter is the model of the header.
+type reviewFilter struct {
+	count int // of the files that need review
+	isOn  bool
+}
+
+func (x *fileAssignmentPage) load() (any, bool) {
+	x.refresh()
+	return nil, x.section.meeting.View.CanEdit
+}
+
+func (x *fileAssignmentPage) refresh() {
+	v := x.section.meeting.View
+	x.itemsByID = make(map[meeting.ItemID]agenda.ItemRow, len(v.Items))
+	for _, i := range v.Items {
 		x.itemsByID[i.ID] = i
 	}
 
-	sent, uncertain := x.countFilesToUploadAndReview()
-	x.showOnlyFilesToReview = x.showOnlyFilesToReview && uncertain > 0
-	x.header.RebuildIfChanged([]any{uncertain, x.showOnlyFilesToReview}, func() fyne.CanvasObject { return x.buildHeader(uncertain) })
-	x.footer.RebuildIfChanged(sent, func() fyne.CanvasObject { return x.buildFooter(sent) })
-	x.table.SetRows(x.rows())
+	uploadCount, reviewCount := x.countFilesToUploadAndReview()
+	x.showOnlyFilesToReview = x.showOnlyFilesToReview && reviewCount > 0
+	filter := reviewFilter{count: reviewCount, isOn: x.showOnlyFilesToReview}
+	x.header.RebuildIfChanged(filter, func() fyne.CanvasObject { return x.buildHeader(filter) })
+	x.footer.RebuildIfChanged(uploadCount, func() fyne.CanvasObject { return x.buildFooter(uploadCount) })
 
-	if x.page != nil {
+	list := assignmentList{items: agendaItemSummaries(v), onlyFilesToReview: filter.isOn, manualChangeCount: x.manualChangeCount}
+	changed := x.list.RebuildIfChanged(list, func() fyne.CanvasObject {
+		x.table.SetRows(x.rows(list))
+		return nil
+	})
+	if changed && x.page != nil {
 		x.page.Refresh()
 	}
-
-	return d.meeting.View.CanEdit
 }
 
-func (x *fileAssignmentPage) buildHeader(reviewCount int) fyne.CanvasObject {
+func (x *fileAssignmentPage) buildHeader(filter reviewFilter) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.files_help"), widget.StyleSecondary)}
 	if len(x.rejectedFileNames) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, unsupportedFilesText(x.rejectedFileNames), "", nil))
@@ -203,13 +217,13 @@ func (x *fileAssignmentPage) buildHeader(reviewCount int) fyne.CanvasObject {
 		))
 	}
 
-	if reviewCount > 0 && reviewCount < len(x.files) && len(x.files) > maxFilesWithoutReviewFilter {
-		at := map[bool]int{true: 1}[x.showOnlyFilesToReview]
+	if filter.count > 0 && filter.count < len(x.files) && len(x.files) > maxFilesWithoutReviewFilter {
+		at := map[bool]int{true: 1}[filter.isOn]
 		objects = append(objects,
 			input.NewChoice(
 				[]string{
 					i18n.T("desk.files_all", i18n.FormatNumber(len(x.files))),
-					i18n.T("desk.files_odd", i18n.FormatNumber(reviewCount)),
+					i18n.T("desk.files_odd", i18n.FormatNumber(filter.count)),
 				},
 				at,
 				func(n int) {
@@ -232,19 +246,18 @@ func (x *fileAssignmentPage) buildFooter(uploadCount int) fyne.CanvasObject {
 }
 
 // rows returns a row for each listed file, with a drop-down of the agenda items.
-func (x *fileAssignmentPage) rows() (rows []table.Row) {
+func (x *fileAssignmentPage) rows(list assignmentList) (rows []table.Row) {
 	ids := []meeting.ItemID{""}
 	labels := []string{i18n.T("desk.file_none")}
-	for _, i := range x.section.meeting.View.Items {
-		if i.CanReadDocuments {
-			ids = append(ids, i.ID)
-			title := truncateTitle(meetingedit.ItemTitle(i))
-			labels = append(labels, i18n.T("desk.item_line", i.Number, title))
+	for _, i := range list.items {
+		if i.userMayRead {
+			ids = append(ids, i.id)
+			labels = append(labels, i18n.T("desk.item_line", i.number, truncateTitle(i.title)))
 		}
 	}
 
 	for n, f := range x.files {
-		if x.showOnlyFilesToReview && !f.needsReview() {
+		if list.onlyFilesToReview && !f.needsReview() {
 			continue
 		}
 		at := max(slices.Index(ids, f.item), 0)

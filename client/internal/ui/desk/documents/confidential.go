@@ -37,14 +37,14 @@ func (d *Section) announceSecrecyStamp() {
 			HelpText: display.UploadWarnings(desk.Upload{SecrecyStamp: u.SecrecyStamp}),
 			YesLabel: i18n.T("editor.show"),
 			NoLabel:  i18n.T("common.close"),
-		}, func() { d.options.OnSelectItem(u.Item) })
+		}, func() { d.showItem(u.Item) })
 	}
 }
 
 // addConfidentialFiles asks for the rules before the files, so that no device ever gets them without the rules.
 func (d *Section) addConfidentialFiles(item meeting.ItemID) {
 	d.handlingPages().ChooseRules(func(rules meeting.Handling) {
-		d.options.FilePicker.PickFiles(true, func(files []desk.File) {
+		d.picker.PickFiles(true, func(files []desk.File) {
 			for i := range files {
 				files[i].Handling = rules
 			}

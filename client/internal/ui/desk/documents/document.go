@@ -10,6 +10,8 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/admin/auditlog"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/desk/handling"
 	"phonghop/client/internal/ui/desk/meetingedit"
@@ -56,16 +58,36 @@ func (d *Section) findDocument(item meeting.ItemID, id meeting.DocumentID) (agen
 	return i, i.Documents[at], true
 }
 
-// DocumentModel returns everything that BuildDocument depends on, and whether the document exists.
-func (d *Section) DocumentModel(item meeting.ItemID, id meeting.DocumentID) (model any, exists bool) {
+// Details is what the editor shows of one document.
+type Details struct {
+	item                  meeting.ItemID
+	doc                   agenda.DocumentRow
+	signatures            []protocol.Signature
+	proposal              nameProposal
+	hasProposal           bool
+	recognition, warnings string
+	canEdit               bool // decides which actions Menu has
+}
+
+// Details returns the details of a document, and whether it exists.
+func (d *Section) Details(item meeting.ItemID, id meeting.DocumentID) (details Details, exists bool) {
 	_, doc, ok := d.findDocument(item, id)
 	if !ok {
-		return nil, false
+		return Details{}, false
 	}
+
 	doc.Progress.CachedPages = 0
-	proposal, _ := d.proposeName(item, doc)
-	scan := recognitionText(d.services.Reader.Recognition(d.meeting.ID, item, doc.Hash))
-	return []any{doc, d.signatures(item, doc), proposal, scan, d.uploadWarnings(id), d.meeting.View.CanEdit}, true
+	details = Details{
+		item:        item,
+		doc:         doc,
+		signatures:  d.signatures(item, doc),
+		recognition: recognitionText(d.env.Reader.Recognition(d.meeting.ID, item, doc.Hash)),
+		warnings:    d.uploadWarnings(id),
+		canEdit:     d.meeting.View.CanEdit,
+	}
+	details.proposal, details.hasProposal = d.proposeName(item, doc)
+
+	return details, true
 }
 
 // uploadWarnings returns what the upload of a new document has found, until the user closes it.
@@ -78,16 +100,14 @@ func (d *Section) uploadWarnings(id meeting.DocumentID) string {
 	return ""
 }
 
-// BuildDocument returns the details of a document, with buttons for the first two actions of its Menu.
-func (d *Section) BuildDocument(item meeting.ItemID, id meeting.DocumentID) []fyne.CanvasObject {
-	_, doc, _ := d.findDocument(item, id)
-	scan := recognitionText(d.services.Reader.Recognition(d.meeting.ID, item, doc.Hash))
-
+// BuildDetails draws the details of a document, with buttons for the first two actions of its Menu.
+func (d *Section) BuildDetails(m Details) []fyne.CanvasObject {
+	doc := m.doc
 	objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleBody),
-		widget.NewText(i18n.Join("\n", documentDetailsText(doc), doc.FileName, scan), widget.StyleSecondary)}
-	if warnings := d.uploadWarnings(id); warnings != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, warnings, i18n.T("common.close"), func() {
-			d.uploads.cancel(string(id))
+		widget.NewText(i18n.Join("\n", documentDetailsText(doc), doc.FileName, m.recognition), widget.StyleSecondary)}
+	if m.warnings != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, m.warnings, i18n.T("common.close"), func() {
+			d.uploads.cancel(string(doc.ID))
 		}))
 	}
 
@@ -96,19 +116,19 @@ func (d *Section) BuildDocument(item meeting.ItemID, id meeting.DocumentID) []fy
 	}
 
 	buttons := widget.NewWrappingRow(8)
-	menu := d.Menu(item, id)
+	menu := d.Menu(m.item, doc.ID)
 	for _, action := range menu[:min(len(menu), 2)] {
 		buttons.Add(widget.NewButton(action.Label, widget.ButtonTinted, action.Run).WithIcon(action.Icon))
 	}
 
 	objects = append(objects, buttons)
-	if signed := d.signatures(item, doc); len(signed) > 0 {
+	if signed := m.signatures; len(signed) > 0 {
 		details := widget.NewButton(pane.SignatureSummary(signed), widget.ButtonPlain, func() { d.openSignatures(doc.Title, signed) })
 		objects = append(objects, details.WithIcon(pane.SignatureIcon(signed)))
 	}
 
-	if p, ok := d.proposeName(item, doc); ok {
-		objects = append(objects, d.proposalPanel(item, p))
+	if m.hasProposal {
+		objects = append(objects, d.proposalPanel(m.item, m.proposal))
 	}
 
 	return objects
@@ -126,12 +146,14 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 	v := d.meeting.View
 	isOpenToAll := !doc.Handling.IsConfidential()
 	mayChange := v.CanEdit || (v.CanAttachDocuments && doc.AddedAfterClose)
-	add(d.options.OnOpenDocument != nil, icons.BookOpen, i18n.T("chair.read"), func() { d.options.OnOpenDocument(d.meeting.ID, item, id) })
+	add(true, icons.BookOpen, i18n.T("chair.read"), func() {
+		d.env.Shell.Go(route.ItemDocument{Meeting: d.meeting.ID, Item: item, Document: id})
+	})
 	add(v.CanEdit, icons.Upload, i18n.T("desk.replace"), func() { d.pickNewVersion(item, doc) })
 	add(mayChange, icons.Pencil, i18n.T("desk.rename"), func() { d.renameDocument(item, doc) })
 	add(v.CanEdit && isOpenToAll, icons.RotateCw, i18n.T("desk.turn"), func() { d.openRotateForm(item, doc) })
 
-	offersOriginal := v.CanEdit && isOpenToAll && desk.IsConvertible(doc.FileName) && d.host.Save != nil
+	offersOriginal := v.CanEdit && isOpenToAll && desk.IsConvertible(doc.FileName)
 	format := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))
 	add(offersOriginal, icons.Download, i18n.T("desk.original", format), func() { d.downloadOriginalFile(item, doc) })
 
@@ -141,12 +163,8 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 	})
 	add(d.mayTransfer(doc), icons.ChevronRight, i18n.T("desk.move_document"), func() { d.chooseOtherItem(item, doc) })
 
-	add(
-		doc.Hash != "" && d.options.OnOpenLog != nil && d.options.MayReadLog(),
-		icons.Eye,
-		i18n.T("audit.who_opened"),
-		func() { d.options.OnOpenLog(doc.Title, doc.Hash) },
-	)
+	mayReadLog := doc.Hash != "" && d.env.Agenda.Meetings().Me.Has(roster.Auditor)
+	add(mayReadLog, icons.Eye, i18n.T("audit.who_opened"), func() { d.openLog(doc) })
 
 	if exists && v.CanAttachDocuments && !v.IsUnitDraft {
 		out = append(out, d.handlingMenu(doc)...)
@@ -154,6 +172,12 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 
 	add(mayChange, icons.Trash2, i18n.T("common.remove"), func() { d.ConfirmRemove(item, id) })
 	return out
+}
+
+// openLog shows an auditor the records of a document's file.
+func (d *Section) openLog(doc agenda.DocumentRow) {
+	log := auditlog.New(d.host, d.env.RoomAdmin, true, auditlog.Filter{File: doc.Hash})
+	log.Push(d.host, i18n.Join(": ", i18n.T("audit.who_opened"), doc.Title))
 }
 
 // ConfirmRemove asks, and then removes a document.
@@ -169,7 +193,7 @@ func (d *Section) ConfirmRemove(item meeting.ItemID, id meeting.DocumentID) {
 }
 
 func (d *Section) pickNewVersion(item meeting.ItemID, doc agenda.DocumentRow) {
-	d.options.FilePicker.PickFiles(false, func(files []desk.File) {
+	d.picker.PickFiles(false, func(files []desk.File) {
 		if len(files) > 0 {
 			d.replaceDocument(item, doc, files[0])
 		}
@@ -179,15 +203,18 @@ func (d *Section) pickNewVersion(item meeting.ItemID, doc agenda.DocumentRow) {
 // openSignatures shows the signatures of a document.
 func (d *Section) openSignatures(title string, signatures []protocol.Signature) {
 	h := d.host
-	h.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
-		return pane.FormLayout(
-			title,
-			h.Back,
-			nil,
-			append([]fyne.CanvasObject{
-				widget.NewText(i18n.T("signed.title"), widget.StyleHeading),
-			}, pane.SignatureDetails(signatures, nil)...)...,
-		)
+	h.Push(&pane.Page{
+		IsPanel: true,
+		Build: func() fyne.CanvasObject {
+			return pane.FormLayout(
+				title,
+				h.Back,
+				nil,
+				append([]fyne.CanvasObject{
+					widget.NewText(i18n.T("signed.title"), widget.StyleHeading),
+				}, pane.SignatureDetails(signatures, nil)...)...,
+			)
+		},
 	})
 }
 
@@ -201,7 +228,7 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	f := form.New(d.host, "document", d.meeting.ID, string(item), string(doc.ID))
 	title := f.AddInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
 	kind := f.AddInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
-	f.AddSuggestions(kind, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
+	f.AddSuggestions(kind, d.env.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 
 	e := &meetingedit.FormEditTracker[documentTitleAndKind]{
 		Session:   d.meeting,

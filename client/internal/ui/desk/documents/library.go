@@ -18,15 +18,6 @@ import (
 	"phonghop/shared/text"
 )
 
-// Library is implemented by library.Service.
-type Library interface {
-	HasShelves() bool
-	Open()
-	Shelves() (shared, private library.Shelf)
-	Exposure(from library.Source, to library.Place) library.Exposure
-	Copy(from library.Source, to library.Place) (meeting.DocumentID, error)
-}
-
 // maxListedLibraryDocuments limits the documents that the picker lists at once. The others are found by searching.
 const maxListedLibraryDocuments = 50
 
@@ -39,43 +30,47 @@ type libraryChoice struct {
 
 // openLibraryPicker lets the user add a document of the library to an item.
 func (d *Section) openLibraryPicker(item agenda.ItemRow) {
-	d.services.Library.Open()
+	d.env.Library.Open()
 	var choices []libraryChoice
 	query := input.NewSearchField("library.find_document")
 	query.OnChanged = func(string) { d.host.Refresh() }
 
-	d.host.PushPanel(func() (any, bool) {
-		choices = d.libraryChoices(query.Text())
-		return choices, true
-	}, func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{query}
-		for _, c := range choices[:min(len(choices), maxListedLibraryDocuments)] {
-			badge := widget.Badge{Icon: icons.FileText}
-			if c.IsLimited {
-				badge.Icon = icons.Lock
+	d.host.Push(&pane.Page{
+		IsPanel: true,
+		Load: func() (any, bool) {
+			choices = d.libraryChoices(query.Text())
+			return choices, true
+		},
+		Build: func() fyne.CanvasObject {
+			objects := []fyne.CanvasObject{query}
+			for _, c := range choices[:min(len(choices), maxListedLibraryDocuments)] {
+				badge := widget.Badge{Icon: icons.FileText}
+				if c.IsLimited {
+					badge.Icon = icons.Lock
+				}
+				objects = append(objects, widget.NewCard(widget.CardData{
+					Badge:    badge,
+					Title:    c.Title,
+					Subtitle: c.Location,
+					Compact:  true,
+				}, func() { d.attachFromLibrary(c, item.ID) }))
 			}
-			objects = append(objects, widget.NewCard(widget.CardData{
-				Badge:    badge,
-				Title:    c.Title,
-				Subtitle: c.Location,
-				Compact:  true,
-			}, func() { d.attachFromLibrary(c, item.ID) }))
-		}
 
-		if len(choices) == 0 {
-			objects = append(objects, widget.NewText(i18n.T("agenda.no_documents"), widget.StyleSecondary))
-		} else if len(choices) > maxListedLibraryDocuments {
-			objects = append(objects, widget.NewText(i18n.T("library.more_documents"), widget.StyleSecondary))
-		}
+			if len(choices) == 0 {
+				objects = append(objects, widget.NewText(i18n.T("agenda.no_documents"), widget.StyleSecondary))
+			} else if len(choices) > maxListedLibraryDocuments {
+				objects = append(objects, widget.NewText(i18n.T("library.more_documents"), widget.StyleSecondary))
+			}
 
-		return pane.FormLayout(i18n.T("library.attach"), d.host.Back, nil, objects...)
+			return pane.FormLayout(i18n.T("library.attach"), d.host.Back, nil, objects...)
+		},
 	})
 }
 
 // libraryChoices lists the documents whose title or folder contains the phrase.
 func (d *Section) libraryChoices(phrase string) (out []libraryChoice) {
 	phrase = text.FoldedForm(phrase)
-	shared, private := d.services.Library.Shelves()
+	shared, private := d.env.Library.Shelves()
 	for _, s := range []library.Shelf{shared, private} {
 		for _, f := range s.Folders {
 			for _, doc := range f.Documents {
@@ -98,11 +93,11 @@ func (d *Section) attachFromLibrary(c libraryChoice, item meeting.ItemID) {
 	to := library.Place{MeetingID: d.meeting.ID, Item: item}
 	var id meeting.DocumentID
 	attach := func() (err error) {
-		id, err = d.services.Library.Copy(c.Source, to)
+		id, err = d.env.Library.Copy(c.Source, to)
 		return err
 	}
 
-	display.ConfirmExposure(d.services.Library.Exposure(c.Source, to), d.host.Confirm, func() {
+	display.ConfirmExposure(d.env.Library.Exposure(c.Source, to), d.host.Confirm, func() {
 		err := attach()
 		if err == nil {
 			d.meeting.RecordUndoStep(meetingedit.UndoStep{

@@ -108,7 +108,7 @@ func (d *Section) signatures(item meeting.ItemID, doc agenda.DocumentRow) []prot
 		return nil
 	}
 
-	all, err := d.services.Reader.Signatures(d.meeting.ID, item, doc.Hash)
+	all, err := d.env.Reader.Signatures(d.meeting.ID, item, doc.Hash)
 	d.unreadable[doc.Hash] = err != nil
 	return all
 }
@@ -206,7 +206,7 @@ func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, targe
 
 // removeDocument removes a document from its item. Undo restores it with all its versions.
 func (d *Section) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
-	svc := d.services.MeetingAdmin
+	svc := d.env.MeetingAdmin
 	i, _ := d.meeting.FindItem(item)
 	before := meeting.DocumentID(sortable.PositionOf(documentListNodes(i.Documents), string(doc.ID)).BeforeID)
 	whole, known := svc.FindDocument(d.meeting.ID, item, doc.ID)

@@ -20,7 +20,7 @@ import (
 // while the user presses its button would lose the press.
 type uploadTracker struct {
 	host     *pane.Host
-	service  MeetingAdmin
+	service  *desk.MeetingService
 	uploads  []desk.Upload
 	rowsByID map[string]*widget.ProgressRow
 	// fileSizesByUploadID maps an upload ID to the file's size in bytes, if the size is known. It covers all files

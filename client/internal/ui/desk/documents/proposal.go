@@ -28,7 +28,7 @@ func (d *Section) proposeName(item meeting.ItemID, doc agenda.DocumentRow) (p na
 		return p, false
 	}
 
-	head := d.services.Reader.Letterhead(d.meeting.ID, item, doc.Hash)
+	head := d.env.Reader.Letterhead(d.meeting.ID, item, doc.Hash)
 	p = nameProposal{
 		document: doc.ID,
 		current:  documentTitleAndKind{doc.Title, doc.Kind},

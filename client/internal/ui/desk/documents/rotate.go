@@ -46,7 +46,7 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 
 // rotatePages asks the server to rotate pages and records an undo step once the new version exists.
 func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.DocumentRow, pages []int, degrees int) {
-	svc := d.services.MeetingAdmin
+	svc := d.env.MeetingAdmin
 	before, _ := svc.FindDocument(d.meeting.ID, item, doc.ID)
 	f.SetBusy(true)
 

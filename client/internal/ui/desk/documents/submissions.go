@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/desk/filematch"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/kit/form"
@@ -56,9 +57,9 @@ func (d *Section) remindButton(r desk.ItemSubmissionsRow) fyne.CanvasObject {
 
 // buildDocumentPreparerLines shows who prepares an item's documents. If nobody was asked and a document is missing,
 // it offers to ask somebody.
-func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasObject {
-	r := d.submissionsOf(item)
-	if i, _ := d.meeting.FindItem(item); r.Submitter == "" && d.MissingCell(i).IsChip {
+func (d *Section) buildDocumentPreparerLines(n ItemNotices) []fyne.CanvasObject {
+	r := n.submissions
+	if i, _ := d.meeting.FindItem(n.item); r.Submitter == "" && n.lacksDocuments {
 		ask := widget.NewButton(i18n.T("approving.ask"), widget.ButtonTinted, func() { d.openDocumentRequestForm(i) })
 		return []fyne.CanvasObject{ask.WithIcon(icons.UserCheck)}
 	} else if r.Submitter == "" {
@@ -104,7 +105,8 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission desk.Submissio
 			widget.NewButton(i18n.T("approving.accept"), widget.ButtonTinted, func() { d.acceptSubmission(item, submission) }).
 				WithIcon(icons.Check),
 			widget.NewButton(i18n.T("approving.look"), widget.ButtonTinted, func() {
-				d.options.OnOpenFile(submission.FileName, session.DocumentRef{Meeting: d.meeting.ID, Item: item, Hash: submission.Hash})
+				ref := session.DocumentRef{Meeting: d.meeting.ID, Item: item, Hash: submission.Hash}
+				d.env.Shell.Go(route.File{Title: submission.FileName, Ref: ref})
 			}).WithIcon(icons.BookOpen),
 			widget.NewButton(i18n.T("approving.return"), widget.ButtonTinted, func() { d.openReturnSubmissionForm(item, submission.ID) }).
 				WithIcon(icons.Undo2)))
@@ -114,10 +116,10 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission desk.Submissio
 }
 
 func (d *Section) acceptSubmission(item meeting.ItemID, submission desk.SubmissionRow) {
-	kind := filematch.New(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds)).
+	kind := filematch.New(nil, d.env.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds)).
 		GuessDocumentKind(submission.FileName)
 	d.meeting.ShowCommandResult(
-		d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, filematch.TitleFromFileName(submission.FileName), kind),
+		d.env.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, filematch.TitleFromFileName(submission.FileName), kind),
 	)
 }
 
@@ -162,7 +164,7 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 
 	f.NonTextControlValues = func() any { return who.Selected() }
 	f.Save = func() error {
-		day, _ := form.ParseDate(until.Value(), d.host.Now())
+		day, _ := form.ParseDate(until.Value(), time.Now())
 		err := d.meeting.Submit(meeting.RequestSubmission{
 			Item: i.ID,
 			From: who.Selected(),

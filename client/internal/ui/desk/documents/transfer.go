@@ -48,5 +48,5 @@ func (d *Section) chooseOtherItem(from meeting.ItemID, doc agenda.DocumentRow) {
 		}))
 	}
 
-	d.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.FormLayout(i18n.T("desk.move_document"), d.host.Back, nil, objects...)})
+	d.host.Push(&pane.Page{IsPanel: true, Object: pane.FormLayout(i18n.T("desk.move_document"), d.host.Back, nil, objects...)})
 }

@@ -24,7 +24,7 @@ func (d *Section) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f
 		item,
 		doc.ID,
 		i18n.T("desk.did_replace", doc.Title),
-		func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, item, doc.ID, f) },
+		func() string { return d.env.MeetingAdmin.ReplaceFile(d.meeting.ID, item, doc.ID, f) },
 	))
 	d.meeting.ShowCommandResult(nil)
 }
@@ -36,7 +36,7 @@ func (d *Section) startNewVersionUpload(
 	description string,
 	send func() (uploadID string),
 ) *meetingedit.UndoStep {
-	svc := d.services.MeetingAdmin
+	svc := d.env.MeetingAdmin
 	before, known := svc.FindDocument(d.meeting.ID, item, id)
 	upload := send()
 	var after meeting.Version
@@ -87,7 +87,7 @@ func (d *Section) uploadFiles(files []fileAssignment) {
 
 		if doc := f.replacedDocument; doc != "" {
 			sent = append(sent, d.startNewVersionUpload(i.ID, doc, f.file.Name, func() string {
-				return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file)
+				return d.env.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file)
 			}))
 			continue
 		}
@@ -122,7 +122,7 @@ func combinedNotice(uploads []*meetingedit.UndoStep, success string) string {
 
 // startNewDocumentUpload uploads a file as a new document and returns the undo step.
 func (d *Section) startNewDocumentUpload(item meeting.ItemID, f desk.File) *meetingedit.UndoStep {
-	svc := d.services.MeetingAdmin
+	svc := d.env.MeetingAdmin
 	upload := svc.AttachFile(d.meeting.ID, item, f)
 	var whole meeting.Document
 	var uploaded bool
@@ -188,7 +188,7 @@ func (d *Section) HandleDroppedFiles(uris []fyne.URI, selectedIsVisible bool) {
 // unpackAndUploadFiles unpacks archives and uploads the files. For several files it first opens the page that assigns
 // them to items.
 func (d *Section) unpackAndUploadFiles(files []desk.File, rejectedNames []string, fallbackItem meeting.ItemID) {
-	d.options.FilePicker.UnpackArchives(files, rejectedNames, func(files []desk.File, rejected []string, problem string) {
+	d.picker.UnpackArchives(files, rejectedNames, func(files []desk.File, rejected []string, problem string) {
 		d.meeting.Notice = problem
 		if len(rejected) > 0 {
 			d.meeting.Notice = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
@@ -224,7 +224,7 @@ func (d *Section) attachFiles(item meeting.ItemID, files []desk.File) {
 	}
 
 	all := make([]fileAssignment, len(files))
-	find := filematch.New(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
+	find := filematch.New(nil, d.env.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	for n, f := range files {
 		f.Title = filematch.TitleFromFileName(f.Name)
 		f.Kind = find.GuessDocumentKind(f.Name)

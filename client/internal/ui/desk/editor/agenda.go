@@ -1,11 +1,16 @@
 package editor
 
 import (
-	"reflect"
 	"slices"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/desk/documents"
 	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/display"
@@ -18,8 +23,6 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
-
-	"fyne.io/fyne/v2"
 )
 
 // detailsWidth is the width of the details beside the agenda, at 100 % scale.
@@ -37,8 +40,8 @@ type agendaView struct {
 	isWide                  bool
 	selectedDocument        meeting.DocumentID // in the selected item, or ""
 	quickAddText            string
-	drawn                   []any // what the table shows
-	itemRows                []int // the index of each item's row
+	rows                    *pane.Component // only tracks the table's model
+	itemRows                []int           // the index of each item's row
 }
 
 func newAgendaView(ed *Editor) *agendaView {
@@ -47,6 +50,7 @@ func newAgendaView(ed *Editor) *agendaView {
 		toolbar: pane.NewComponent(),
 		below:   pane.NewComponent(),
 		details: pane.NewComponent(),
+		rows:    pane.NewComponent(),
 		table:   table.New(table.Column{}),
 	}
 
@@ -96,41 +100,49 @@ func (a *agendaView) itemTops(width float32) []float32 {
 func (a *agendaView) Object() fyne.CanvasObject { return a.content }
 
 func (a *agendaView) Refresh() {
-	v := a.Meeting.View
 	a.taskReview.fetchIfNeeded()
-	if _, ok := a.documents.DocumentModel(a.Meeting.SelectedItemID, a.selectedDocument); !ok {
+	if _, ok := a.documents.Details(a.Meeting.SelectedItemID, a.selectedDocument); !ok {
 		a.selectedDocument = ""
 	}
 
-	changed := a.toolbar.RebuildIfChanged([]any{v.Form, v.CanEdit, v.CanAttachDocuments, len(v.Items) > 0}, a.buildToolbar)
+	toolbar := a.loadToolbar()
+	changed := a.toolbar.RebuildIfChanged(toolbar, func() fyne.CanvasObject { return a.buildToolbar(toolbar) })
 	changed = a.refreshTable() || changed
 
-	changed = a.below.RebuildIfChanged([]any{len(v.Items) == 0, v.CanEdit, a.taskReview.model(), a.offersModel()}, a.buildBelow) || changed
+	below := a.loadBelow()
+	changed = a.below.RebuildIfChanged(below, func() fyne.CanvasObject { return a.buildBelow(below) }) || changed
 	if a.isWide {
-		changed = a.details.RebuildIfChanged(a.detailsModel(), func() fyne.CanvasObject {
-			return widget.Column(theme.Gap, a.buildDetails()...)
-		}) ||
-			changed
+		details := a.loadDetails()
+		build := func() fyne.CanvasObject { return widget.Column(theme.Gap, a.buildDetails(details)...) }
+		changed = a.details.RebuildIfChanged(details, build) || changed
 	}
 
-	if a.options.Votes != nil {
-		item, _ := a.Meeting.FindItem(a.Meeting.SelectedItemID)
-		changed = a.options.Votes.Refresh(a.Meeting.ID, item) || changed
-	}
+	item, _ := a.Meeting.FindItem(a.Meeting.SelectedItemID)
+	changed = a.votes.Refresh(a.Meeting.ID, item) || changed
+	changed = a.script.Refresh(a.Meeting.ID, item) || changed
 
 	if changed {
 		a.content.Refresh()
 	}
 }
 
-func (a *agendaView) buildToolbar() fyne.CanvasObject {
+type toolbarModel struct {
+	form                         desk.MeetingForm
+	canEdit, canAttach, hasItems bool
+}
+
+func (a *agendaView) loadToolbar() toolbarModel {
 	v := a.Meeting.View
+	return toolbarModel{form: v.Form, canEdit: v.CanEdit, canAttach: v.CanAttachDocuments, hasItems: len(v.Items) > 0}
+}
+
+func (a *agendaView) buildToolbar(m toolbarModel) fyne.CanvasObject {
 	buttons := widget.NewWrappingRow(6)
-	if v.CanEdit {
+	if m.canEdit {
 		buttons.Add(widget.NewButton(i18n.T("desk.add_item_short"), widget.ButtonTinted, a.openNewItem).WithIcon(icons.Plus))
 	}
 
-	if v.CanAttachDocuments {
+	if m.canAttach {
 		add := widget.NewButton(i18n.T("desk.documents"), widget.ButtonTinted, nil).WithIcon(icons.Upload)
 		add.OnTapped = func() {
 			item, _ := a.Meeting.FindItem(a.Meeting.SelectedItemID)
@@ -141,18 +153,18 @@ func (a *agendaView) buildToolbar() fyne.CanvasObject {
 			}
 		}
 
-		add.SetEnabled(len(v.Items) > 0)
+		add.SetEnabled(m.hasItems)
 		buttons.Add(add)
 	}
 
 	schedule := i18n.T("desk.no_time")
-	if starts := v.Form.Starts.Local(); !starts.IsZero() {
-		schedule = i18n.JoinWithDots(datefmt.Date(starts), i18n.Join(" - ", datefmt.Time(starts), form.FormatTimeOfDay(v.Form.Ends)))
+	if starts := m.form.Starts.Local(); !starts.IsZero() {
+		schedule = i18n.JoinWithDots(datefmt.Date(starts), i18n.Join(" - ", datefmt.Time(starts), form.FormatTimeOfDay(m.form.Ends)))
 	}
 
-	schedule = i18n.JoinWithDots(schedule, display.Truncate(v.Form.Place, 20))
+	schedule = i18n.JoinWithDots(schedule, display.Truncate(m.form.Place, 20))
 	when := fyne.CanvasObject(widget.NewText(schedule, widget.StyleSecondary))
-	if v.CanEdit {
+	if m.canEdit {
 		buttons.Add(widget.NewButton(i18n.T("desk.paste_agenda"), widget.ButtonPlain, a.openPastePage))
 		when = widget.NewButton(schedule, widget.ButtonPlain, a.editSchedule)
 	}
@@ -163,39 +175,74 @@ func (a *agendaView) buildToolbar() fyne.CanvasObject {
 // editSchedule opens the form for the time and place. Once the invitees know them, a change needs a reason.
 func (ed *Editor) editSchedule() {
 	if v := ed.Meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() {
-		ed.detailsForms.OpenRescheduleForm(func() { ed.options.ShowTab(ed.invitationTab) })
+		ed.detailsForms.OpenRescheduleForm(func() { ed.showTab(ed.invitationTab) })
 	} else {
 		ed.detailsForms.Open()
 	}
 }
 
+// belowModel is zero for a user who may not edit.
+type belowModel struct {
+	canEdit, isAgendaEmpty bool
+	taskReview             taskReviewModel
+	offers                 []consultations.Row
+}
+
+func (a *agendaView) loadBelow() belowModel {
+	v := a.Meeting.View
+	if !v.CanEdit {
+		return belowModel{}
+	}
+
+	return belowModel{
+		canEdit:       true,
+		isAgendaEmpty: len(v.Items) == 0,
+		taskReview:    a.taskReview.model(),
+		offers:        a.offers.Desk.Offers(a.Meeting.ID),
+	}
+}
+
 // buildBelow builds what follows the table: the field for a new item, and the proposed items.
-func (a *agendaView) buildBelow() fyne.CanvasObject {
-	if !a.Meeting.View.CanEdit {
+func (a *agendaView) buildBelow(m belowModel) fyne.CanvasObject {
+	if !m.canEdit {
 		return nil
 	}
 	objects := []fyne.CanvasObject{a.newQuickAddField()}
-	if len(a.Meeting.View.Items) == 0 {
+	if m.isAgendaEmpty {
 		objects = append(objects, widget.NewText(i18n.T("desk.agenda_empty_help"), widget.StyleSecondary))
 	}
-	objects = slices.Concat(objects, a.taskReview.button(), a.buildOffers())
+	objects = slices.Concat(objects, a.taskReview.button(m.taskReview), a.offers.Build(a.Meeting.ID, m.offers, a.Meeting.ShowCommandResult))
 	return widget.WithPadding(theme.Gap, 8, widget.Column(8, objects...))
+}
+
+type tableModel struct {
+	rows                     []table.Row // without their editors
+	itemRows                 []int
+	presenters               []device.PersonRow
+	canEdit, isDraft, isWide bool
 }
 
 // refreshTable updates the rows and reports whether they changed.
 func (a *agendaView) refreshTable() bool {
 	v := a.Meeting.View
-	rows, itemRows := a.buildRows()
-
-	now := []any{rows, v.CanEdit, v.Phase, v.People, a.isWide, pane.CurrentDisplaySettings()}
-	if reflect.DeepEqual(now, a.drawn) {
-		return false
+	m := tableModel{
+		presenters: a.Meeting.PresenterOrAudienceCandidates(false),
+		canEdit:    v.CanEdit,
+		isDraft:    v.Phase == meeting.Draft,
+		isWide:     a.isWide,
 	}
+	m.rows, m.itemRows = a.buildRows()
 
-	a.drawn = now
-	a.itemRows = itemRows
-	a.fillTable(slices.Clone(rows))
+	return a.rows.RebuildIfChanged(m, func() fyne.CanvasObject {
+		a.itemRows = m.itemRows
+		a.fillTable(m)
+		a.fillHandles(m)
+		return nil
+	})
+}
 
+func (a *agendaView) fillHandles(m tableModel) {
+	v := a.Meeting.View
 	handles := make([]sortable.Row, len(v.Items))
 	for n, i := range v.Items {
 		handles[n].ID = string(i.ID)
@@ -204,8 +251,7 @@ func (a *agendaView) refreshTable() bool {
 		}
 	}
 
-	a.list.SetRows(handles, v.CanEdit && len(handles) > 1, v.Phase != meeting.Draft)
-	return true
+	a.list.SetRows(handles, m.canEdit && len(handles) > 1, !m.isDraft)
 }
 
 // selectRow shows the details of a row: beside the table, or else in a panel.
@@ -220,10 +266,16 @@ func (a *agendaView) selectRow(id string) {
 
 	item := a.Meeting.SelectedItemID
 	document := a.selectedDocument
-	a.host.PushPanel(func() (any, bool) {
-		return a.detailsModel(), a.Meeting.SelectedItemID == item && a.selectedDocument == document
-	}, func() fyne.CanvasObject {
-		return pane.FormLayout(i18n.T("agenda.title"), a.host.Back, nil, a.buildDetails()...)
+	var details detailsModel
+	a.host.Push(&pane.Page{
+		IsPanel: true,
+		Load: func() (any, bool) {
+			details = a.loadDetails()
+			return details, a.Meeting.SelectedItemID == item && a.selectedDocument == document
+		},
+		Build: func() fyne.CanvasObject {
+			return pane.FormLayout(i18n.T("agenda.title"), a.host.Back, nil, a.buildDetails(details)...)
+		},
 	})
 }
 
@@ -231,8 +283,8 @@ func (a *agendaView) selectRow(id string) {
 func (a *agendaView) openRow(id string) {
 	itemID, document := documents.ParseRowID(id)
 	switch item, _ := a.Meeting.FindItem(itemID); {
-	case document != "" && a.options.OnOpenDocument != nil:
-		a.options.OnOpenDocument(a.Meeting.ID, itemID, document)
+	case document != "":
+		a.env.Shell.Go(route.ItemDocument{Meeting: a.Meeting.ID, Item: itemID, Document: document})
 	case id == string(itemID) && item.CanReadDocuments && a.Meeting.View.CanEdit:
 		a.editItem(item)
 	}

@@ -75,9 +75,8 @@ func (a *agendaView) itemCells(i agenda.ItemRow) []table.Cell {
 	}
 }
 
-// fillTable shows rows, and adds the editors to those of items. A narrow window edits in the panel instead.
-func (a *agendaView) fillTable(rows []table.Row) {
-	v := a.Meeting.View
+// fillTable shows the rows, and adds the editors to those of items. A narrow window edits in the panel instead.
+func (a *agendaView) fillTable(m tableModel) {
 	a.table.SetColumns(
 		table.Column{Title: i18n.T("desk.column_number"), Width: 52},
 		table.Column{Title: i18n.T("desk.column_items"), Width: 150, Stretch: 1},
@@ -87,13 +86,14 @@ func (a *agendaView) fillTable(rows []table.Row) {
 	)
 
 	a.table.OnDelete = nil
-	if v.CanEdit {
+	if m.canEdit {
 		a.table.OnDelete = a.confirmRemoveRow
 	}
 
-	presenters := newPresenterChoices(a.Meeting.PresenterOrAudienceCandidates(false))
-	for n, i := range v.Items {
-		if row := &rows[a.itemRows[n]]; v.CanEdit && i.CanReadDocuments && a.isWide {
+	rows := slices.Clone(m.rows)
+	presenters := newPresenterChoices(m.presenters)
+	for n, i := range a.Meeting.View.Items {
+		if row := &rows[m.itemRows[n]]; m.canEdit && i.CanReadDocuments && m.isWide {
 			row.Cells = slices.Clone(row.Cells)
 			a.makeEditable(row, presenters)
 		}

@@ -53,7 +53,7 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 	}
 
 	failure := pane.NewComponent()
-	var page pane.Page
+	var page *pane.Page
 	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
 		set := func(who []meeting.PersonID) func() error {
 			return func() error {

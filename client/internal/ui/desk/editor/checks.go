@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/admin/rules"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -16,14 +17,11 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// NextStep implements shell.MeetingDesk.
+// NextStep returns the next step before or during the sitting, or the zero value.
 func (ed *Editor) NextStep() pane.Step {
 	v := ed.Meeting.View
 	if agenda.IsSittingInProgress(v.Phase) {
-		if votes, ok := ed.options.Votes.(stepProvider); ok {
-			return votes.NextStep(ed.Meeting.ID)
-		}
-		return pane.Step{}
+		return ed.votes.NextStep(ed.Meeting.ID)
 	}
 
 	lacks := func(key string) bool {
@@ -86,11 +84,11 @@ func (ed *Editor) fixPublishProblem(c desk.PublishProblem) {
 	case c.MessageKey == "desk.lacking_items":
 		ed.show(ed.agendaTab)
 	case c.MessageKey == "desk.lacking_rules":
-		ed.options.OnOpenRules()
+		rules.New(ed.host, ed.env.RoomAdmin).Open()
 	case c.MessageKey == "desk.lacking_body_rules":
-		ed.options.OnOpenBody(ed.Meeting.View.Form.Body)
+		ed.units.OpenBody(ed.Meeting.View.Form.Body)
 	case c.MessageKey == "desk.lacking_issuing":
-		ed.options.OnOpenIssuing(ed.Meeting.View.Form.Body)
+		ed.units.OpenIssuing(ed.Meeting.View.Form.Body)
 	case c.MessageKey == "desk.lacking_honorific":
 		ed.openGuestWithoutHonorific()
 	case c.MessageKey == "desk.lacking_time":
@@ -106,7 +104,7 @@ func (ed *Editor) fixPublishProblem(c desk.PublishProblem) {
 func (ed *Editor) openGuestWithoutHonorific() {
 	people := ed.Meeting.View.People
 	at := slices.IndexFunc(people, func(p desk.ParticipantRow) bool { return p.IsGuest() && p.Honorific == "" })
-	if at >= 0 && !ed.options.OnOpenPerson(people[at].Person) {
+	if at >= 0 && !ed.room.OpenPersonForm(people[at].Person) {
 		ed.Meeting.SetNotice(i18n.T("desk.honorific_help", people[at].Name))
 	}
 }
@@ -127,40 +125,52 @@ func (ed *Editor) nextItemAfterSelection(items []meeting.ItemID) meeting.ItemID 
 	return items[0]
 }
 
+type checklist struct {
+	isDraft   bool
+	problems  []desk.PublishProblem
+	deadline  string
+	readiness desk.Readiness
+}
+
 // checks returns the invitation tab's checklist: the problems of a draft, or the device readiness of a published meeting.
 func (ed *Editor) checks() display.Section {
 	v := ed.Meeting.View
-	isDraft := v.Phase == meeting.Draft && v.CanEdit
-	return display.Section{
-		Model: []any{isDraft, v.PublishProblems, v.DocumentDeadline, v.DocumentDeadlinePassed, ed.readiness.counts},
-		Draw: func() []fyne.CanvasObject {
-			if !isDraft {
-				return ed.readiness.build()
-			}
+	m := checklist{
+		isDraft:   v.Phase == meeting.Draft && v.CanEdit,
+		problems:  v.PublishProblems,
+		deadline:  documentDeadlineText(v),
+		readiness: ed.readiness.counts,
+	}
 
-			list := widget.Column(0)
-			for _, c := range v.PublishProblems {
-				data := widget.CardData{
-					Badge:     widget.Badge{Icon: icons.TriangleAlert},
-					Title:     publishProblemText(c),
-					IsWaiting: c.BlocksPublishing,
-				}
-				if c.BlocksPublishing {
-					data.Subtitle = i18n.T("desk.check_blocks")
-				}
-				list.Add(widget.NewCard(data, func() { ed.fixPublishProblem(c) }))
-			}
+	return display.Section{Model: m, Draw: func() []fyne.CanvasObject { return ed.buildChecks(m) }}
+}
 
-			if len(v.PublishProblems) == 0 {
-				list.Add(widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("desk.complete")}, nil))
-			}
+func (ed *Editor) buildChecks(m checklist) []fyne.CanvasObject {
+	if !m.isDraft {
+		return buildReadiness(m.readiness)
+	}
 
-			return []fyne.CanvasObject{
-				widget.NewText(i18n.T("desk.checks"), widget.StyleStrong),
-				list,
-				widget.NewText(documentDeadlineText(v), widget.StyleSecondary),
-			}
-		},
+	list := widget.Column(0)
+	for _, c := range m.problems {
+		data := widget.CardData{
+			Badge:     widget.Badge{Icon: icons.TriangleAlert},
+			Title:     publishProblemText(c),
+			IsWaiting: c.BlocksPublishing,
+		}
+		if c.BlocksPublishing {
+			data.Subtitle = i18n.T("desk.check_blocks")
+		}
+		list.Add(widget.NewCard(data, func() { ed.fixPublishProblem(c) }))
+	}
+
+	if len(m.problems) == 0 {
+		list.Add(widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("desk.complete")}, nil))
+	}
+
+	return []fyne.CanvasObject{
+		widget.NewText(i18n.T("desk.checks"), widget.StyleStrong),
+		list,
+		widget.NewText(m.deadline, widget.StyleSecondary),
 	}
 }
 

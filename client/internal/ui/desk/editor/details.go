@@ -17,32 +17,49 @@ import (
 	"phonghop/shared/domain/meeting"
 
 	"fyne.io/fyne/v2"
+	"phonghop/client/internal/core/device"
 )
 
-// detailsModel returns everything that buildDetails depends on. Upload progress and the votes are updated in place.
-func (a *agendaView) detailsModel() any {
-	v := a.Meeting.View
-	if model, ok := a.documents.DocumentModel(a.Meeting.SelectedItemID, a.selectedDocument); ok {
-		return model
+// detailsModel is the selected item or document. Upload progress, the votes and the script are updated in place.
+type detailsModel struct {
+	item agenda.ItemRow // its ID is "" if nothing is selected
+
+	documentID meeting.DocumentID // if it is set, the fields after document are not
+	document   documents.Details
+
+	notices    documents.ItemNotices
+	presenters []device.PersonRow
+	audience   string
+	canEdit    bool
+}
+
+func (a *agendaView) loadDetails() detailsModel {
+	i, _ := a.Meeting.FindItem(a.Meeting.SelectedItemID)
+	if document, ok := a.documents.Details(i.ID, a.selectedDocument); ok {
+		return detailsModel{item: agenda.ItemRow{ID: i.ID}, documentID: a.selectedDocument, document: document}
 	}
 
-	i, ok := a.Meeting.FindItem(a.Meeting.SelectedItemID)
 	i.UsedTime = 0
 	i.ExceedsPlannedTime = false
 	i.Documents = nil
 
-	return []any{ok, i, a.documents.ItemModel(i.ID), v.CanEdit, v.People}
+	return detailsModel{
+		item:       i,
+		notices:    a.documents.ItemNotices(i.ID),
+		presenters: a.Meeting.PresenterOrAudienceCandidates(false),
+		audience:   a.audienceText(i),
+		canEdit:    a.Meeting.View.CanEdit,
+	}
 }
 
-// buildDetails builds the details of the selected document or item.
-func (a *agendaView) buildDetails() []fyne.CanvasObject {
-	i, ok := a.Meeting.FindItem(a.Meeting.SelectedItemID)
+func (a *agendaView) buildDetails(m detailsModel) []fyne.CanvasObject {
+	i := m.item
 	switch {
-	case !ok:
+	case i.ID == "":
 		return nil
-	case a.selectedDocument != "":
-		heading := a.detailsHeading(i18n.T("desk.documents"), string(i.ID)+"/"+string(a.selectedDocument))
-		return append([]fyne.CanvasObject{heading}, a.documents.BuildDocument(i.ID, a.selectedDocument)...)
+	case m.documentID != "":
+		heading := a.detailsHeading(i18n.T("desk.documents"), string(i.ID)+"/"+string(m.documentID))
+		return append([]fyne.CanvasObject{heading}, a.documents.BuildDetails(m.document)...)
 	}
 
 	objects := []fyne.CanvasObject{widget.Column(0, a.detailsHeading(i18n.T("agenda.item", i.Number), string(i.ID)),
@@ -51,17 +68,13 @@ func (a *agendaView) buildDetails() []fyne.CanvasObject {
 		return append(objects, deskui.TextLineWithIcon(icons.Lock, i18n.T("desk.not_for_you")))
 	}
 
-	objects = append(objects, a.documents.BuildItemNotices(i.ID)...)
-	for _, field := range []*input.DropDown{a.presenterField(i), a.unitField(i), a.audienceField(i)} {
-		field.SetEnabled(a.Meeting.View.CanEdit)
+	objects = append(objects, a.documents.BuildItemNotices(m.notices)...)
+	for _, field := range []*input.DropDown{a.presenterField(i, m.presenters), a.unitField(i), a.audienceField(i, m.audience)} {
+		field.SetEnabled(m.canEdit)
 		objects = append(objects, field)
 	}
 
-	if a.options.Votes != nil {
-		objects = append(objects, a.options.Votes.Object())
-	}
-
-	return objects
+	return append(objects, widget.Column(4, a.votes.Object(), a.script.Object()))
 }
 
 // detailsHeading returns a heading with a button for the menu of a row, which a finger cannot open in the table.
@@ -72,19 +85,14 @@ func (a *agendaView) detailsHeading(title, rowID string) fyne.CanvasObject {
 	return widget.Row(8, 0, widget.NewText(title, widget.StyleCardTitle), more)
 }
 
-func (ed *Editor) presenterField(i agenda.ItemRow) *input.DropDown {
-	who := deskui.NewPersonDropDown(
-		i18n.T("desk.item_presenter"),
-		i18n.T("desk.no_reporter"),
-		ed.Meeting.PresenterOrAudienceCandidates(false),
-		i.ReporterID,
-	)
+func (ed *Editor) presenterField(i agenda.ItemRow, people []device.PersonRow) *input.DropDown {
+	who := deskui.NewPersonDropDown(i18n.T("desk.item_presenter"), i18n.T("desk.no_reporter"), people, i.ReporterID)
 	who.OnChanged = func() { ed.setPresenter(i.ID, who.Selected()) }
 	return who.Field
 }
 
 func (ed *Editor) unitField(i agenda.ItemRow) *input.DropDown {
-	units := append([]string{""}, ed.services.RoomAdmin.People().Org.UnitLabels()...)
+	units := append([]string{""}, ed.env.RoomAdmin.People().Org.UnitLabels()...)
 	if !slices.Contains(units, i.Unit) {
 		units = append(units, i.Unit)
 	}
@@ -97,10 +105,10 @@ func (ed *Editor) unitField(i agenda.ItemRow) *input.DropDown {
 }
 
 // audienceField shows who receives an item. Lifting a restriction takes the form, so that one click cannot reveal an item.
-func (ed *Editor) audienceField(i agenda.ItemRow) *input.DropDown {
+func (ed *Editor) audienceField(i agenda.ItemRow, audience string) *input.DropDown {
 	field := input.NewDropDown(
 		i18n.T("desk.people"),
-		input.MenuLabels(ed.audienceText(i), i18n.T("desk.audience_choose"), i18n.T("desk.audience_change")),
+		input.MenuLabels(audience, i18n.T("desk.audience_choose"), i18n.T("desk.audience_change")),
 		0,
 		nil,
 	)

@@ -1,4 +1,4 @@
-// Package editor holds the tabs with which a secretary prepares a meeting. Editor implements shell.MeetingDesk. This
+// Package editor holds the tabs with which a secretary prepares a meeting. Editor is the main type. This
 // package builds the agenda's tab and chooses the next step; packages participants and invitations build the other two
 // tabs, and documents and meetingform provide actions.
 package editor
@@ -7,55 +7,39 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/ui/admin/roomadmin"
+	"phonghop/client/internal/ui/admin/units"
+	"phonghop/client/internal/ui/desk/consultation"
+	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/desk/documents"
 	"phonghop/client/internal/ui/desk/invitations"
 	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/desk/meetingform"
 	"phonghop/client/internal/ui/desk/participants"
-	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/sitting/scriptview"
+	"phonghop/client/internal/ui/sitting/voteview"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/roster"
 )
-
-// Options connects an Editor to the screen around it.
-type Options struct {
-	MeetingForms *meetingform.Forms
-	FilePicker   *filepicker.Picker
-	// Votes shows the votes of the selected item. It may be nil.
-	Votes VotesPanel
-	// ShowTab brings one of the editor's tabs to the front.
-	ShowTab func(pane.Tab)
-	// OnOpenPerson shows a person's form in the staff list, and reports whether the user may edit it.
-	OnOpenPerson func(meeting.PersonID) bool
-	// OnOpenRules shows the room's voting rules.
-	OnOpenRules func()
-	// OnOpenBody shows the form of a body, and OnOpenIssuing the issuing data of its meetings.
-	OnOpenBody, OnOpenIssuing func(org.BodyID)
-	// OnImportPeople opens the page that adds pasted people to the room's roster. It may be nil.
-	OnImportPeople func()
-	// OnOpenDocument opens a document in the reader. It may be nil.
-	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
-	// OnOpenFile opens a submission in the reader.
-	OnOpenFile func(title string, file session.DocumentRef)
-	// OnOpenLog shows an auditor the records of a file. It may be nil.
-	OnOpenLog func(title, hash string)
-	// OnOpenOfficial shows one of the meeting's official documents with its next step.
-	OnOpenOfficial func(meetingID string, ref meeting.OfficialRef)
-}
 
 // Editor prepares one meeting. Use it only on the main goroutine.
 type Editor struct {
 	Meeting *meetingedit.Session
 
+	env          shell.Env
 	host         *pane.Host
-	services     Services
-	options      Options
+	showTab      func(pane.Tab)
+	room         *roomadmin.Pages
+	units        *units.Pages
+	votes        *voteview.SecretaryPanel
+	script       *scriptview.Panel
+	offers       *consultation.Offers
+	meetingForms *meetingform.Forms
 	detailsForms *meetingform.DetailsForms
 	documents    *documents.Section
 	participants *participants.Pages
@@ -68,35 +52,30 @@ type Editor struct {
 	agenda                              *agendaView
 }
 
-// New creates the editor of the meeting with the given ID. Call Refresh before showing a tab.
-func New(host *pane.Host, id string, services Services, options Options) *Editor {
-	m := meetingedit.New(host, id, services.Commands, services.MeetingAdmin.MeetingEditorView)
+// New creates the editor of the meeting with the given ID. showTab brings one of its tabs to the front. Call Refresh before showing a
+// tab, and Close at the end.
+func New(env shell.Env, id string, showTab func(pane.Tab)) *Editor {
+	host := deskui.NewPrintingHost(env)
+	m := meetingedit.New(env, host, id)
 	ed := &Editor{
 		Meeting:      m,
+		env:          env,
 		host:         host,
-		services:     services,
-		options:      options,
-		detailsForms: options.MeetingForms.NewDetailsForms(m),
-		participants: participants.New(m, services.Participants),
+		showTab:      showTab,
+		room:         roomadmin.New(env, host),
+		votes:        voteview.NewSecretaryPanel(env),
+		script:       scriptview.NewPanel(env),
+		offers:       &consultation.Offers{Desk: consultations.Desk{Service: env.Consultations}},
+		meetingForms: meetingform.New(env, host),
 	}
 
-	ed.documents = documents.New(m, services.Documents, documents.Options{
-		FilePicker:     options.FilePicker,
-		OnSelectItem:   ed.showItem,
-		OnOpenDocument: options.OnOpenDocument,
-		OnOpenFile:     options.OnOpenFile,
-		OnOpenLog:      options.OnOpenLog,
-		MayReadLog:     func() bool { return services.Agenda.Meetings().Me.Has(roster.Auditor) },
-	})
-
-	ed.invitations = invitations.New(m, services.Invitations, invitations.Options{
-		Participants:   ed.participants,
-		Checks:         ed.checks,
-		OnOpenOfficial: options.OnOpenOfficial,
-	})
+	ed.units = units.New(env, host, ed.room)
+	ed.detailsForms = ed.meetingForms.NewDetailsForms(m)
+	ed.participants = participants.New(m, ed.room)
+	ed.documents = documents.New(m, ed.showItem)
+	ed.invitations = invitations.New(m, ed.participants, ed.checks)
 
 	ed.readiness.editor = ed
-	ed.participants.OnImportPeople = options.OnImportPeople
 	ed.agenda = newAgendaView(ed)
 	ed.taskReview = &taskReviewControl{editor: ed}
 	ed.agendaTab = ed.newTab(ed.agenda)
@@ -106,7 +85,13 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 	return ed
 }
 
-// Tabs implements shell.MeetingDesk.
+// Close saves the valid input of an open autosaving form. Later responses are ignored, and uploads continue.
+func (ed *Editor) Close() {
+	ed.host.Close()
+	ed.votes.Close()
+}
+
+// Tabs returns the tabs for the agenda, the participants and the invitation.
 func (ed *Editor) Tabs() (agenda, people, invitation pane.Tab) {
 	return ed.agendaTab, ed.peopleTab, ed.invitationTab
 }
@@ -150,25 +135,34 @@ func (t *tab) Refresh() {
 	}
 
 	t.body.Refresh()
-	progress := ed.documents.TotalProgressRow()
-	if t.notices.RebuildIfChanged(
-		[]any{ed.Meeting.NoticesModel(), progress != nil, ed.detailsForms.NoticesModel()},
-		func() fyne.CanvasObject {
-			notices := append(ed.detailsForms.Notices(), ed.Meeting.Notices()...)
-			if progress != nil {
-				notices = append(notices, widget.NewTightPanel(progress))
-			}
-			return pane.BannerStack(notices)
-		},
-	) {
+	m := noticesModel{
+		details:       ed.detailsForms.Notices(),
+		session:       ed.Meeting.Notices(),
+		showsProgress: ed.documents.TotalProgressRow() != nil,
+	}
+	if t.notices.RebuildIfChanged(m, func() fyne.CanvasObject { return ed.buildNotices(m) }) {
 		t.content.Refresh()
 	}
+}
+
+type noticesModel struct {
+	details       meetingform.Notices
+	session       meetingedit.Notices
+	showsProgress bool
+}
+
+func (ed *Editor) buildNotices(m noticesModel) fyne.CanvasObject {
+	notices := append(ed.detailsForms.BuildNotices(m.details), ed.Meeting.BuildNotices(m.session)...)
+	if m.showsProgress {
+		notices = append(notices, widget.NewTightPanel(ed.documents.TotalProgressRow()))
+	}
+	return pane.BannerStack(notices)
 }
 
 // show closes the pages over the meeting's page, and brings a tab to the front.
 func (ed *Editor) show(t *tab) {
 	ed.host.Stack.Clear()
-	ed.options.ShowTab(t)
+	ed.showTab(t)
 }
 
 // showItem brings the agenda to the front, with the details of an item.
@@ -177,7 +171,7 @@ func (ed *Editor) showItem(id meeting.ItemID) {
 	ed.agenda.selectRow(string(id))
 }
 
-// Menu implements shell.MeetingDesk.
+// Menu returns the rare actions on the meeting.
 func (ed *Editor) Menu() (out []widget.MenuItem) {
 	add := func(isOffered bool, icon icons.Name, key string, run func()) {
 		if isOffered {
@@ -189,15 +183,15 @@ func (ed *Editor) Menu() (out []widget.MenuItem) {
 	add(m.View.CanEdit && m.History.CanUndo() && ed.shownTab != nil, icons.Undo2, "common.undo", ed.Undo)
 	add(m.View.CanEdit && m.History.CanRedo() && ed.shownTab != nil, icons.Redo2, "common.redo", ed.Redo)
 	add(m.View.CanEdit, icons.Pencil, "desk.edit_details", ed.detailsForms.Open)
-	add(ed.services.Agenda.Meetings().CanDraft(), icons.Copy, "desk.copy_this", ed.copyMeeting)
+	add(ed.env.Agenda.Meetings().CanDraft(), icons.Copy, "desk.copy_this", ed.copyMeeting)
 
-	return append(out, ed.detailsForms.Menu(func() { ed.options.ShowTab(ed.invitationTab) })...)
+	return append(out, ed.detailsForms.Menu(func() { ed.showTab(ed.invitationTab) })...)
 }
 
 // copyMeeting opens the form that copies the open meeting.
 func (ed *Editor) copyMeeting() {
 	f := ed.Meeting.View.Form
-	ed.options.MeetingForms.OpenCopyMeetingForm(agenda.MeetingRow{
+	ed.meetingForms.OpenCopyMeetingForm(agenda.MeetingRow{
 		ID:       ed.Meeting.ID,
 		Title:    f.Title,
 		Kind:     f.Kind,

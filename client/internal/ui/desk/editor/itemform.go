@@ -80,7 +80,7 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values desk.ItemForm) *ite
 	}
 
 	x.minutes.Validate = validateMinutes
-	deskui.ChooseUnitFromTree(f, x.unit, ed.services.RoomAdmin.People().Org, values.Unit)
+	deskui.ChooseUnitFromTree(f, x.unit, ed.env.RoomAdmin.People().Org, values.Unit)
 	x.kind = input.NewDropDown(
 		i18n.T("desk.item_kind"),
 		input.MenuLabels(itemKindLabels()...),

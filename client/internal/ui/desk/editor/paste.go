@@ -48,7 +48,7 @@ func (ed *Editor) parseAgenda(pasted string) (items []parsedItem) {
 // addItem adds an item at the end of the agenda or of its parent, selects it and records an undo step.
 func (ed *Editor) addItem(f desk.ItemForm) (meeting.ItemID, error) {
 	m := ed.Meeting
-	svc := ed.services.MeetingAdmin
+	svc := ed.env.MeetingAdmin
 
 	id, err := svc.AddItem(m.ID, f, "")
 	if err != nil {
@@ -141,12 +141,12 @@ func (ed *Editor) openPastePage() {
 		widget.Column(0, p.problems.Object(), widget.NewText(i18n.T("desk.paste_agenda_help"), widget.StyleSecondary)), p.text, p.preview)
 	p.refreshPreview()
 
-	page := pane.Page{Object: p.page, Refresh: func() bool { return ed.Meeting.View.CanEdit }}
+	page := &pane.Page{Object: p.page, Load: func() (any, bool) { return nil, ed.Meeting.View.CanEdit }}
 	if !render.IsPhoneOrTablet() {
-		page.InitialFocus = p.text.Focusable()
+		page.Focus = p.text.Focusable()
 	}
 
-	ed.host.Stack.Push(page)
+	ed.host.Push(page)
 	if copied := input.ClipboardText(); len(copied) <= agendatext.MaxBytes && len(agendatext.Parse(copied)) > 1 {
 		p.text.SetTextAndSelectAll(strings.TrimRight(copied, "\r\n"))
 	}

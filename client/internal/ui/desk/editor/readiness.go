@@ -52,9 +52,8 @@ func (c *readinessCard) fetchIfDue() {
 	})
 }
 
-// build returns the card, or nothing while no device is connected.
-func (c *readinessCard) build() []fyne.CanvasObject {
-	n := c.counts
+// buildReadiness returns the card, or nothing while no device is connected.
+func buildReadiness(n desk.Readiness) []fyne.CanvasObject {
 	if n.Connected == 0 {
 		return nil
 	}

@@ -66,32 +66,35 @@ func (r *taskReviewControl) isOnAgenda() bool {
 	return slices.ContainsFunc(r.editor.Meeting.View.Items, func(i agenda.ItemRow) bool { return i.Title == task.TaskReviewItemTitle })
 }
 
-func (r *taskReviewControl) model() any {
-	return []any{
-		r.isAvailable(),
-		r.openTaskCount,
-		r.requestPending,
-		r.isOnAgenda(),
-		r.editor.Meeting.View.Status.ConnState == session.ConnLive,
+type taskReviewModel struct {
+	isAvailable, isOnAgenda, isEnabled bool
+	openTaskCount                      int
+}
+
+func (r *taskReviewControl) model() taskReviewModel {
+	return taskReviewModel{
+		isAvailable:   r.isAvailable(),
+		isOnAgenda:    r.isOnAgenda(),
+		isEnabled:     !r.requestPending && r.editor.Meeting.View.Status.ConnState == session.ConnLive,
+		openTaskCount: r.openTaskCount,
 	}
 }
 
 // button returns the button that adds the review item or updates its task list.
-func (r *taskReviewControl) button() []fyne.CanvasObject {
-	exists := r.isOnAgenda()
-	if !r.isAvailable() || (r.openTaskCount == 0 && !exists) {
+func (r *taskReviewControl) button(m taskReviewModel) []fyne.CanvasObject {
+	if !m.isAvailable || (m.openTaskCount == 0 && !m.isOnAgenda) {
 		return nil
 	}
 
-	label := i18n.N("desk.review", r.openTaskCount)
+	label := i18n.N("desk.review", m.openTaskCount)
 	icon := icons.Plus
-	if exists {
+	if m.isOnAgenda {
 		label = i18n.T("desk.review_again")
 		icon = icons.RefreshCw
 	}
 
 	b := widget.NewButton(label, widget.ButtonTinted, r.addToAgenda).WithIcon(icon)
-	b.SetEnabled(!r.requestPending && r.editor.Meeting.View.Status.ConnState == session.ConnLive)
+	b.SetEnabled(m.isEnabled)
 	return []fyne.CanvasObject{widget.NewWrappingRow(8, b)}
 }
 
@@ -103,7 +106,7 @@ func (r *taskReviewControl) addToAgenda() {
 
 	exists := r.isOnAgenda()
 	r.requestPending = true
-	r.editor.services.MeetingAdmin.AddTaskReviewItem(ed.Meeting.ID, func(item meeting.ItemID, err error) {
+	r.editor.env.MeetingAdmin.AddTaskReviewItem(ed.Meeting.ID, func(item meeting.ItemID, err error) {
 		ed.host.Lifecycle.RunOnMainThread(func() {
 			r.requestPending = false
 			if err == nil {

@@ -25,38 +25,50 @@ var strictRules = meeting.Handling{
 // rulesPage edits the rules of a document, or of files that are about to be uploaded.
 type rulesPage struct {
 	Pages
-	title        string // of the document; empty for new files
-	saved, rules meeting.Handling
-	lan          pane.Remote[protocol.IndependentLAN]
-	save         func(meeting.Handling) error
-	saveErr      error
+	rulesModel
+	title string // of the document; empty for new files
+	saved meeting.Handling
+	lan   pane.Remote[protocol.IndependentLAN]
+	save  func(meeting.Handling) error
+}
+
+type rulesModel struct {
+	rules            meeting.Handling
+	isLANIndependent bool
+	saveErr          error
 }
 
 // EditRules opens the page for the rules of a document, which are now saved. The page closes when save succeeds.
 func (p Pages) EditRules(title string, saved meeting.Handling, save func(meeting.Handling) error) {
-	page := &rulesPage{Pages: p, title: title, saved: saved, rules: saved, save: func(rules meeting.Handling) error {
+	page := &rulesPage{Pages: p, title: title, saved: saved, save: func(rules meeting.Handling) error {
 		err := save(rules)
 		if err == nil {
 			p.Host.Back()
 		}
 		return err
 	}}
-	page.open()
+	page.open(saved)
 }
 
 // ChooseRules asks for the rules of files that are about to be uploaded. It closes the page before it calls onChosen.
 func (p Pages) ChooseRules(onChosen func(meeting.Handling)) {
-	page := &rulesPage{Pages: p, rules: strictRules, save: func(rules meeting.Handling) error {
+	page := &rulesPage{Pages: p, save: func(rules meeting.Handling) error {
 		p.Host.Back()
 		onChosen(rules)
 		return nil
 	}}
-	page.open()
+	page.open(strictRules)
 }
 
-func (p *rulesPage) open() {
+func (p *rulesPage) open(rules meeting.Handling) {
+	p.rules = rules
 	p.lan.Load(p.Host, protocol.GetIndependentLAN.At(), nil)
-	p.Host.PushPanel(func() (any, bool) { return []any{p.rules, p.lan.Revision, p.saveErr}, true }, p.build)
+	p.Host.Push(&pane.Page{IsPanel: true, Load: p.load, Build: p.build})
+}
+
+func (p *rulesPage) load() (any, bool) {
+	p.isLANIndependent = p.lan.Value.IsActive()
+	return p.rulesModel, true
 }
 
 func (p *rulesPage) isNew() bool { return p.title == "" }
@@ -147,7 +159,7 @@ func (p *rulesPage) buildGrade() []fyne.CanvasObject {
 	switch {
 	case p.saved.Grade != "":
 		return []fyne.CanvasObject{widget.NewText(i18n.T("handling.secret"), widget.StyleStrong), help("handling.secret_help")}
-	case !p.lan.Value.IsActive():
+	case !p.isLANIndependent:
 		return []fyne.CanvasObject{help("refusal.needs_independent_lan")}
 	}
 

@@ -8,7 +8,6 @@ import (
 	"github.com/google/uuid"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -44,84 +43,94 @@ func (inv *Pages) downloadPhoneList() {
 	inv.download(protocol.GetPhoneList.At(inv.meeting.ID), i18n.T("emails.phones_file"))
 }
 
+type deliveryModel struct {
+	invitee    protocol.Invitee
+	commonText string // the short text for an invitee without one of their own
+	isPending  bool
+	err        error
+}
+
 // openInviteeDeliveryStatus shows the delivery status of one person's invitation and the available actions.
 func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
-	h := inv.host
-	find := func() (protocol.Invitee, bool) {
-		n := slices.IndexFunc(inv.status.Value.People, func(p protocol.Invitee) bool { return p.Person == id })
-		if n < 0 {
-			return protocol.Invitee{}, false
+	var m deliveryModel
+	load := func() (any, bool) {
+		status := inv.status.Value
+		at := slices.IndexFunc(status.People, func(p protocol.Invitee) bool { return p.Person == id })
+		if at < 0 {
+			return nil, false
 		}
-		return inv.status.Value.People[n], true
+
+		m = deliveryModel{invitee: status.People[at], commonText: status.Text, isPending: inv.status.IsPending(), err: inv.status.Err}
+		return m, true
 	}
 
-	h.PushPanel(func() (any, bool) {
-		p, ok := find()
-		return []any{p, inv.status.Value.Text, inv.status.IsPending(), device.ErrorCode(inv.status.Err)}, ok
-	}, func() fyne.CanvasObject {
-		p, _ := find()
-		objects := []fyne.CanvasObject{
-			widget.NewText(p.Name, widget.StyleHeading),
-			widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
-			widget.NewText(
-				i18n.Join(". ", inv.stateLabel(inv.deliveryState(p)), deliveryDetails(p), describeHeldVersion(p)),
-				widget.StyleBody,
-			),
-		}
-		if p.Code != "" && p.ServerReply != "" {
-			objects = append(objects, widget.NewText(i18n.T("emails.server_said", p.ServerReply), widget.StyleSecondary))
-		}
+	inv.host.Push(&pane.Page{IsPanel: true, Load: load, Build: func() fyne.CanvasObject { return inv.buildDelivery(m) }})
+}
 
-		key := "emails.send_one"
-		which := protocol.SendInvitations{People: []meeting.PersonID{id}}
-		switch {
-		case inv.isCancelled():
-			key = "emails.send_cancel_one"
-		case inv.status.Value.Withdrawn && p.State != "":
-			key = "emails.withdraw_again"
-			which.Withdraw = true
-		case p.State != "":
-			key = "emails.send_again"
-		}
+func (inv *Pages) buildDelivery(m deliveryModel) fyne.CanvasObject {
+	h := inv.host
+	p := m.invitee
+	objects := []fyne.CanvasObject{
+		widget.NewText(p.Name, widget.StyleHeading),
+		widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
+		widget.NewText(
+			i18n.Join(". ", inv.stateLabel(inv.deliveryState(p)), deliveryDetails(p), describeHeldVersion(p)),
+			widget.StyleBody,
+		),
+	}
+	if p.Code != "" && p.ServerReply != "" {
+		objects = append(objects, widget.NewText(i18n.T("emails.server_said", p.ServerReply), widget.StyleSecondary))
+	}
 
-		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() {
-			h.Back()
-			inv.sendInvitationEmails(which)
-		}).WithIcon(icons.Send)
-		again.SetEnabled(!inv.status.IsPending())
+	key := "emails.send_one"
+	which := protocol.SendInvitations{People: []meeting.PersonID{p.Person}}
+	switch {
+	case inv.isCancelled():
+		key = "emails.send_cancel_one"
+	case inv.status.Value.Withdrawn && p.State != "":
+		key = "emails.withdraw_again"
+		which.Withdraw = true
+	case p.State != "":
+		key = "emails.send_again"
+	}
 
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy_one"), widget.ButtonTinted, func() {
-			h.Back()
-			inv.copyTextMessage(id)
-		}).WithIcon(icons.Copy)}
-		isMailRecipient := p.Mail != "" || p.State != ""
-		if inv.isAvailable() && inv.status.Value.Mail && isMailRecipient {
-			buttons = append(buttons, again)
-		}
+	again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() {
+		h.Back()
+		inv.sendInvitationEmails(which)
+	}).WithIcon(icons.Send)
+	again.SetEnabled(!m.isPending)
 
-		if inv.services.Agenda.Meetings().CanAdminister {
-			buttons = append([]fyne.CanvasObject{
-				widget.NewButton(i18n.T("emails.contact"), widget.ButtonTinted, func() { inv.editContact(p) }).WithIcon(icons.Pencil),
-			}, buttons...)
-		}
+	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy_one"), widget.ButtonTinted, func() {
+		h.Back()
+		inv.copyTextMessage(p.Person)
+	}).WithIcon(icons.Copy)}
+	isMailRecipient := p.Mail != "" || p.State != ""
+	if inv.isAvailable() && inv.status.Value.Mail && isMailRecipient {
+		buttons = append(buttons, again)
+	}
 
-		var notices []fyne.CanvasObject
-		if inv.status.Err != nil {
-			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.status.Err), "", nil))
-		}
+	if inv.env.Agenda.Meetings().CanAdminister {
+		buttons = append([]fyne.CanvasObject{
+			widget.NewButton(i18n.T("emails.contact"), widget.ButtonTinted, func() { inv.editContact(p) }).WithIcon(icons.Pencil),
+		}, buttons...)
+	}
 
-		message := []fyne.CanvasObject{
-			widget.NewText(i18n.T("emails.message"), widget.StyleStrong),
-			widget.NewText(cmp.Or(p.Text, inv.status.Value.Text), widget.StyleBody),
-		}
+	var notices []fyne.CanvasObject
+	if m.err != nil {
+		notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(m.err), "", nil))
+	}
 
-		return pane.FormLayout(
-			i18n.T("desk.column_delivery"),
-			h.Back,
-			pane.FooterWithNotices(widget.DialogButtons(buttons...), notices...),
-			append(objects, message...)...,
-		)
-	})
+	message := []fyne.CanvasObject{
+		widget.NewText(i18n.T("emails.message"), widget.StyleStrong),
+		widget.NewText(cmp.Or(p.Text, m.commonText), widget.StyleBody),
+	}
+
+	return pane.FormLayout(
+		i18n.T("desk.column_delivery"),
+		h.Back,
+		pane.FooterWithNotices(widget.DialogButtons(buttons...), notices...),
+		append(objects, message...)...,
+	)
 }
 
 // deliveryDetails returns the error or the send time of an invitation e-mail, or "" if there is nothing to add.

@@ -35,7 +35,7 @@ func (inv *Pages) Update() {
 	if v := inv.meeting.View; inv.mailsAfterPublishing && v.Status.PendingCommands == 0 && v.Status.ConnState == session.ConnLive {
 		inv.mailsAfterPublishing = false
 		if v.Phase != meeting.Draft { // it is a draft again if the server refused
-			inv.meetingDetailsAtLastRequest = invitationFingerprint(v)
+			inv.meetingDetailsAtLastRequest = detailsOf(v)
 			inv.sendDueEmails()
 		}
 	}
@@ -60,7 +60,7 @@ func (inv *Pages) reloadIfChanged() {
 	if v.Status.PendingCommands > 0 { // the server does not know this device's changes yet
 		return
 	}
-	if about := invitationFingerprint(v); !reflect.DeepEqual(about, inv.meetingDetailsAtLastRequest) {
+	if about := detailsOf(v); !reflect.DeepEqual(about, inv.meetingDetailsAtLastRequest) {
 		inv.meetingDetailsAtLastRequest = about
 		inv.reloadStatus()
 	}

@@ -11,9 +11,9 @@ import (
 
 // retryAllButton returns a button that sends again every e-mail that was refused or waits after a failure. It returns
 // nothing if there is no such e-mail.
-func (inv *Pages) retryAllButton() []fyne.CanvasObject {
-	request := protocol.SendInvitations{Withdraw: inv.status.Value.Withdrawn}
-	for _, p := range inv.status.Value.People {
+func (inv *Pages) retryAllButton(m sideModel) []fyne.CanvasObject {
+	request := protocol.SendInvitations{Withdraw: m.status.Withdrawn}
+	for _, p := range m.status.People {
 		isDeferred := p.State == protocol.EmailWaiting && p.Code != ""
 		if p.Mail != "" && (p.State == protocol.EmailRefused || isDeferred) {
 			request.People = append(request.People, p.Person)
@@ -27,7 +27,7 @@ func (inv *Pages) retryAllButton() []fyne.CanvasObject {
 	retry := widget.NewButton(i18n.N("emails.retry_all", len(request.People)), widget.ButtonTinted, func() {
 		inv.sendInvitationEmails(request)
 	}).WithIcon(icons.RefreshCw)
-	retry.SetEnabled(!inv.status.IsPending())
+	retry.SetEnabled(!m.isPending)
 
 	return []fyne.CanvasObject{widget.NewWrappingRow(0, retry)}
 }

@@ -5,6 +5,7 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -19,7 +20,7 @@ var invitationRef = meeting.OfficialRef{Type: official.Invitation}
 
 // document returns the invitation as an official document.
 func (inv *Pages) document() officialdocs.Row {
-	for _, row := range inv.services.Official.Rows(inv.meeting.ID) {
+	for _, row := range inv.env.Official.Rows(inv.meeting.ID) {
 		if row.Ref == invitationRef {
 			return row
 		}
@@ -27,7 +28,9 @@ func (inv *Pages) document() officialdocs.Row {
 	return officialdocs.Row{}
 }
 
-func (inv *Pages) openDocument() { inv.options.OnOpenOfficial(inv.meeting.ID, invitationRef) }
+func (inv *Pages) openDocument() {
+	inv.env.Shell.Go(route.OfficialDocument{Meeting: inv.meeting.ID, Ref: invitationRef})
+}
 
 // NextStep returns the step that sends the invitation or its update. If nothing is due, Missing counts the pending replies.
 func (inv *Pages) NextStep() (step pane.Step) {

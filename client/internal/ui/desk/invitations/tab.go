@@ -7,10 +7,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/feature/official/officialdocs"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
@@ -33,6 +32,28 @@ type tab struct {
 	content    fyne.CanvasObject
 }
 
+// recipientList is the model of the register.
+type recipientList struct {
+	details   *meetingDetails
+	status    protocol.Invitations
+	responses desk.InvitationResponsesView
+	units     []desk.InvitedUnitRow
+	phase     meeting.Phase
+}
+
+// sideModel is the model of the column beside the register.
+type sideModel struct {
+	checks      any // display.Section.Model
+	document    officialdocs.Row
+	status      protocol.Invitations
+	isPending   bool
+	err         error
+	responses   desk.InvitationResponsesView
+	phase       meeting.Phase
+	isUnitDraft bool
+	isAvailable bool
+}
+
 // NewTab returns the invitation's tab.
 func (inv *Pages) NewTab() pane.Tab {
 	t := &tab{Pages: inv, register: table.NewRegister(), rows: pane.NewComponent(), side: pane.NewComponent()}
@@ -44,7 +65,7 @@ func (inv *Pages) NewTab() pane.Tab {
 		if !strings.HasPrefix(id, unitPrefix) {
 			inv.openInviteeDeliveryStatus(meeting.PersonID(id))
 		} else if inv.meeting.View.CanEdit {
-			inv.options.Participants.OpenInvitedUnits()
+			inv.participants.OpenInvitedUnits()
 		}
 	}
 
@@ -55,7 +76,7 @@ func (inv *Pages) NewTab() pane.Tab {
 			return pane.WithSidebar(t.register.Object(), side, sideWidth)
 		}
 		t.register.SetActions(widget.NewButton(i18n.T("desk.send_details"), widget.ButtonTinted, func() {
-			inv.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.invitation"), inv.host.Back, nil, side)})
+			inv.host.Push(&pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.invitation"), inv.host.Back, nil, side)})
 		}))
 		return t.register.Object()
 	})
@@ -72,27 +93,28 @@ func (t *tab) Refresh() {
 		t.reloadIfChanged()
 	}
 
-	t.rows.RebuildIfChanged(
-		[]any{invitationFingerprint(v), t.status.Value, v.InvitationResponses, v.UnitRows, v.Phase},
-		func() fyne.CanvasObject {
-			t.fillRegister()
-			return nil
-		},
-	)
+	list := recipientList{details: detailsOf(v), status: t.status.Value, responses: v.InvitationResponses, units: v.UnitRows, phase: v.Phase}
+	t.rows.RebuildIfChanged(list, func() fyne.CanvasObject {
+		t.fillRegister(list)
+		return nil
+	})
 
-	checks := t.options.Checks()
-	model := []any{
-		checks.Model,
-		t.document(),
-		t.status.Value,
-		t.status.IsPending(),
-		device.ErrorCode(t.status.Err),
-		v.InvitationResponses,
-		v.Phase,
-		v.IsUnitDraft,
-		t.isAvailable(),
+	checks := t.checks()
+	side := sideModel{
+		checks:      checks.Model,
+		document:    t.document(),
+		status:      t.status.Value,
+		isPending:   t.status.IsPending(),
+		err:         t.status.Err,
+		responses:   v.InvitationResponses,
+		phase:       v.Phase,
+		isUnitDraft: v.IsUnitDraft,
+		isAvailable: t.isAvailable(),
 	}
-	if t.side.RebuildIfChanged(model, func() fyne.CanvasObject { return widget.Column(theme.Gap, t.buildSide(checks)...) }) {
+	build := func() fyne.CanvasObject {
+		return widget.Column(theme.Gap, append(t.buildSide(side), checks.Draw()...)...)
+	}
+	if t.side.RebuildIfChanged(side, build) {
 		t.content.Refresh()
 	}
 }
@@ -107,11 +129,10 @@ func (inv *Pages) invitees() []desk.ParticipantRow {
 // unitPrefix starts the ID of an invited unit's row.
 const unitPrefix = "unit/"
 
-func (t *tab) fillRegister() {
-	v := t.meeting.View
+func (t *tab) fillRegister(m recipientList) {
 	columns := []table.Column{{Title: i18n.T("desk.column_recipient"), Width: 190, Stretch: 1, Wraps: true},
 		{Title: i18n.T("desk.column_receives"), Width: 170, Stretch: 1}, {Title: i18n.T("desk.column_channel"), Width: 150, Stretch: 2}}
-	if v.Phase != meeting.Draft {
+	if m.phase != meeting.Draft {
 		columns = append(columns, table.Column{
 			Title:    i18n.T("desk.column_delivery"),
 			Width:    190,
@@ -125,7 +146,7 @@ func (t *tab) fillRegister() {
 	add := func(id string, cells ...table.Cell) {
 		rows = append(rows, table.Row{ID: id, Cells: cells[:len(columns)]})
 	}
-	for _, u := range v.UnitRows {
+	for _, u := range m.units {
 		channel := table.Cell{Text: i18n.T("desk.channel_unit", strings.Join(u.AdminNames, ", "))}
 		named := table.Cell{Text: i18n.T("units.not_named")}
 		if u.IsUnreachable() {
@@ -141,9 +162,9 @@ func (t *tab) fillRegister() {
 		add(unitPrefix+string(u.ID), table.Cell{Text: u.Name, Icon: icons.Landmark}, table.Cell{}, channel, table.Cell{}, named)
 	}
 
-	replies := t.options.Participants.ReplyCells()
+	replies := t.participants.ReplyCells(m.responses)
 	deliveries := map[meeting.PersonID]protocol.Invitee{}
-	for _, p := range t.status.Value.People {
+	for _, p := range m.status.People {
 		deliveries[p.Person] = p
 	}
 
@@ -153,14 +174,14 @@ func (t *tab) fillRegister() {
 		add(
 			string(p.Person),
 			nameCell(p.Name),
-			receivesCell(v.Items, p.Participant),
+			receivesCell(m.details.items, p.Participant),
 			t.channelCell(delivery),
 			t.deliveryCell(delivery),
 			replies[p.Person],
 		)
 	}
 
-	for _, p := range t.status.Value.People { // those who are no longer invited
+	for _, p := range m.status.People { // those who are no longer invited
 		if _, ok := deliveries[p.Person]; ok {
 			add(
 				string(p.Person),
@@ -225,50 +246,49 @@ func (inv *Pages) deliveryCell(p protocol.Invitee) table.Cell {
 	return table.ChipCell(inv.stateLabel(state), chipsByDeliveryState[state])
 }
 
-func (t *tab) buildSide(checks display.Section) []fyne.CanvasObject {
-	v := t.meeting.View
-	objects := slices.Concat(t.buildProblems(), t.buildDocument())
-	if v.Phase != meeting.Draft && !t.isCancelled() && v.InvitationResponses.InviteeCount() > 0 {
-		objects = append(objects, t.options.Participants.BuildReplySummary()...)
+func (t *tab) buildSide(m sideModel) []fyne.CanvasObject {
+	objects := slices.Concat(t.buildProblems(m), t.buildDocument(m))
+	if m.phase != meeting.Draft && !t.isCancelled() && m.responses.InviteeCount() > 0 {
+		objects = append(objects, t.participants.BuildReplySummary(m.responses)...)
 	}
-	return append(objects, checks.Draw()...)
+	return objects
 }
 
-func (t *tab) buildProblems() (out []fyne.CanvasObject) {
-	if err := t.status.Err; err != nil {
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), i18n.T("common.retry"), t.reloadStatus))
+func (t *tab) buildProblems(m sideModel) (out []fyne.CanvasObject) {
+	if m.err != nil {
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(m.err), i18n.T("common.retry"), t.reloadStatus))
 	} else if code := t.mailServerError(); code != "" {
 		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("emails.why."+code), "", nil))
 	}
 
-	if !t.isAvailable() {
+	if !m.isAvailable {
 		return out
 	}
 
-	return slices.Concat(out, t.outdatedCopyBanners(), t.retryAllButton())
+	return slices.Concat(out, t.outdatedCopyBanners(m.status.Copies), t.retryAllButton(m))
 }
 
 // buildDocument shows whether the invitation is signed and numbered, and the ways to pass it on by hand.
-func (t *tab) buildDocument() []fyne.CanvasObject {
+func (t *tab) buildDocument(m sideModel) []fyne.CanvasObject {
 	state := i18n.T("desk.invitation_unsigned")
 	buttons := widget.NewWrappingRow(6)
-	switch row := t.document(); row.State {
+	switch m.document.State {
 	case official.Issued:
-		state = i18n.T("desk.invitation_issued", row.Number)
+		state = i18n.T("desk.invitation_issued", m.document.Number)
 	case official.Submitted, official.Approved:
 		state = i18n.T("desk.invitation_in_progress")
 	}
 
 	openKey := "desk.invitation_view"
-	if t.isAvailable() && !t.isCancelled() && t.document().State != official.Issued {
+	if m.isAvailable && !t.isCancelled() && m.document.State != official.Issued {
 		openKey = "desk.invitation_open"
 	}
 
 	buttons.Add(widget.NewButton(i18n.T(openKey), widget.ButtonTinted, t.openDocument).WithIcon(icons.FileText))
-	if v := t.meeting.View; v.Phase == meeting.Draft && v.CanEdit && !v.IsUnitDraft {
+	if m.phase == meeting.Draft && t.meeting.View.CanEdit && !m.isUnitDraft {
 		buttons.Add(widget.NewButton(i18n.T("desk.send_sign_first"), widget.ButtonTinted, t.confirmSending))
 	}
-	if t.isAvailable() && t.status.IsLoaded {
+	if m.isAvailable && t.status.IsLoaded {
 		buttons.Add(widget.NewButton(i18n.T("emails.copy"), widget.ButtonPlain, func() { t.copyTextMessage("") }))
 	}
 
@@ -290,16 +310,16 @@ func (inv *Pages) menu() (out []widget.MenuItem) {
 	status := inv.status.Value
 	mayMail := inv.isAvailable() && !inv.isCancelled()
 	for _, format := range [][2]string{{"official.draft_pdf", ".pdf"}, {"official.draft_word", ".docx"}} {
-		add(inv.host.Save != nil && inv.document().State != official.Issued, icons.Download, i18n.T(format[0]), func() {
+		add(inv.document().State != official.Issued, icons.Download, i18n.T(format[0]), func() {
 			inv.recordDocumentCopy()
 			inv.download(protocol.GetOfficialDraft.At(inv.meeting.ID, protocol.DraftInvitation+format[1]), "")
 		})
 	}
 
-	add(inv.host.Save != nil && !inv.meeting.View.Form.Starts.IsZero(), icons.Calendar, i18n.T("desk.invitation_ics"), func() {
+	add(!inv.meeting.View.Form.Starts.IsZero(), icons.Calendar, i18n.T("desk.invitation_ics"), func() {
 		inv.download(protocol.GetMeetingCalendar.At(inv.meeting.ID), i18n.T("invitation.file"))
 	})
-	add(inv.host.Save != nil && !inv.meeting.View.IsUnitDraft, icons.Download, i18n.T("emails.phones"), inv.downloadPhoneList)
+	add(!inv.meeting.View.IsUnitDraft, icons.Download, i18n.T("emails.phones"), inv.downloadPhoneList)
 	add(mayMail && status.Withdrawn && status.Due > 0, icons.Send, i18n.N("emails.send", status.Due), inv.confirmSending)
 	add(mayMail && !status.Withdrawn && slices.ContainsFunc(status.People, func(p protocol.Invitee) bool {
 		return p.State == protocol.EmailSent || p.State == protocol.EmailWaiting

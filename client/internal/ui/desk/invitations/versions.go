@@ -7,7 +7,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -42,8 +44,7 @@ func describeHeldVersion(invitee protocol.Invitee) string {
 
 // outdatedCopyBanners returns a warning for each text or file that was taken for all invitees and is out of date.
 // After a cancellation only the short text can be taken again, so the other forms are omitted once that is current.
-func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
-	copies := inv.status.Value.Copies
+func (inv *Pages) outdatedCopyBanners(copies []protocol.InvitationCopy) (out []fyne.CanvasObject) {
 	if inv.isCancelled() && slices.ContainsFunc(copies, func(c protocol.InvitationCopy) bool {
 		return c.Form == protocol.InvitationAsText && len(c.Changes) == 0
 	}) {
@@ -93,15 +94,43 @@ func (inv *Pages) recordDocumentCopy() {
 	inv.loadStatus(protocol.AddInvitationCopy.With(protocol.RecordInvitationCopy{Form: protocol.InvitationAsDocument}, inv.meeting.ID), nil)
 }
 
-// invitationFingerprint returns a value that changes whenever the status must be fetched again. The value
-// includes the connection status. The server lacks this device's edits until the server acknowledges them, so
-// the status must be fetched again at that point.
-func invitationFingerprint(v desk.MeetingEditorView) []any {
-	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form, v.CancellationReason, v.IsUnitDraft, v.People}
-	for _, i := range v.Items {
-		parts = append(parts, i.Number, i.Title, i.ReporterName, i.Unit, i.PlannedTime, i.State, i.Restricted, i.Audience)
+// meetingDetails changes whenever the status must be fetched again. It includes the connection status, because the server lacks this
+// device's edits until it acknowledges them.
+type meetingDetails struct {
+	connState          session.ConnState
+	pendingCommands    int
+	form               desk.MeetingForm
+	cancellationReason string
+	isUnitDraft        bool
+	people             []desk.ParticipantRow
+	items              []agenda.ItemRow // only the fields that concern the invitees
+}
+
+func detailsOf(v desk.MeetingEditorView) *meetingDetails {
+	out := &meetingDetails{
+		connState:          v.Status.ConnState,
+		pendingCommands:    v.Status.PendingCommands,
+		form:               v.Form,
+		cancellationReason: v.CancellationReason,
+		isUnitDraft:        v.IsUnitDraft,
+		people:             v.People,
 	}
-	return parts
+
+	for _, i := range v.Items {
+		out.items = append(out.items, agenda.ItemRow{
+			Number:           i.Number,
+			Title:            i.Title,
+			ReporterName:     i.ReporterName,
+			Unit:             i.Unit,
+			PlannedTime:      i.PlannedTime,
+			State:            i.State,
+			Restricted:       i.Restricted,
+			Audience:         i.Audience,
+			CanReadDocuments: i.CanReadDocuments,
+		})
+	}
+
+	return out
 }
 
 // download saves a file on the device. An empty name means the server's.

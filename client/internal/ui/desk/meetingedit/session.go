@@ -11,11 +11,13 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
 
 // Session is one meeting that is open for editing. Use it only on the main goroutine.
 type Session struct {
+	Env  shell.Env
 	Host *pane.Host
 	ID   string
 	// View is the meeting's data as read by the last call of Reload.
@@ -25,22 +27,19 @@ type Session struct {
 	Notice         string // informational message, such as why a dropped file was refused
 	History        UndoHistory
 	isSendRefused  bool // see RefuseSending
-	commands       device.Submitter
-	loadView       func(meetingID string) desk.MeetingEditorView
 }
 
-// New creates the editing session of a meeting. The load function must return the meeting's current view model. Call
-// Reload before using View.
-func New(host *pane.Host, id string, commands device.Submitter, load func(meetingID string) desk.MeetingEditorView) *Session {
-	return &Session{Host: host, ID: id, commands: commands, loadView: load}
+// New creates the editing session of a meeting. Call Reload before using View.
+func New(env shell.Env, host *pane.Host, id string) *Session {
+	return &Session{Env: env, Host: host, ID: id}
 }
 
 // Submit submits a command to the meeting.
-func (m *Session) Submit(cmd meeting.Command) error { return m.commands.Submit(m.ID, cmd) }
+func (m *Session) Submit(cmd meeting.Command) error { return m.Env.Device.Submit(m.ID, cmd) }
 
 // Reload updates View without redrawing.
 func (m *Session) Reload() {
-	m.View = m.loadView(m.ID)
+	m.View = m.Env.MeetingAdmin.MeetingEditorView(m.ID)
 	m.updateUnsentNotice()
 	m.isSendRefused = m.isSendRefused && m.isIncompleteDraft()
 }

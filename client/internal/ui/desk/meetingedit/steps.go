@@ -67,37 +67,43 @@ func (m *Session) inSequence(commands []func() error) func() error {
 	}
 }
 
-// NoticesModel returns everything that Notices depends on.
-func (m *Session) NoticesModel() any {
-	v := m.View
-	return []any{v.CanEdit, m.RefusalCode, m.Notice, m.isSendRefused, m.History.noticeText(), m.History.CanUndo(), m.History.CanRedo()}
+// Notices is what the bottom of a page shows: the last refusal, the notice, and the last step with its undo button.
+type Notices struct {
+	refusalCode, message string
+	isSendRefused        bool
+	step                 stepNotice
 }
 
-// Notices returns the banners for the bottom of a page: the last refusal, the notice, and the last step with its undo button.
-func (m *Session) Notices() []fyne.CanvasObject {
+// Notices returns the current notices.
+func (m *Session) Notices() Notices {
+	return Notices{refusalCode: m.RefusalCode, message: m.Notice, isSendRefused: m.isSendRefused, step: m.lastStepNotice()}
+}
+
+// BuildNotices returns a banner for each notice.
+func (m *Session) BuildNotices(n Notices) []fyne.CanvasObject {
 	var banners []fyne.CanvasObject
-	if m.RefusalCode != "" {
+	if n.refusalCode != "" {
 		banners = append(banners, widget.NewBanner(
 			widget.BannerError,
-			i18n.Refusal(m.RefusalCode),
+			i18n.Refusal(n.refusalCode),
 			i18n.T("common.close"),
 			func() { m.ShowCommandResult(nil) },
 		))
 	}
 
-	if m.Notice != "" {
-		banners = append(banners, widget.NewBanner(widget.BannerNotice, m.Notice, i18n.T("common.close"), func() { m.SetNotice("") }))
+	if n.message != "" {
+		banners = append(banners, widget.NewBanner(widget.BannerNotice, n.message, i18n.T("common.close"), func() { m.SetNotice("") }))
 	}
 
-	if m.isSendRefused {
+	if n.isSendRefused {
 		banners = append(banners, widget.NewBanner(widget.BannerNotice, i18n.T("desk.send_not_ready"), i18n.T("common.close"), func() {
 			m.isSendRefused = false
 			m.Host.Refresh()
 		}))
 	}
 
-	if b := m.UndoBanner(); b != nil {
-		banners = append(banners, b)
+	if n.step.text != "" {
+		banners = append(banners, m.buildStepBanner(n.step))
 	}
 
 	return banners

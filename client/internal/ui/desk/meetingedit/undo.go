@@ -169,28 +169,44 @@ func (m *Session) Redo() {
 	m.ShowCommandResult(err)
 }
 
-// UndoBanner returns the notice about the last step with its undo or redo action, or nil.
-func (m *Session) UndoBanner() fyne.CanvasObject {
+// stepNotice describes the last step. Its text is "" if there is nothing to say.
+type stepNotice struct {
+	text                   string
+	isRunning              bool
+	offersUndo, offersRedo bool
+}
+
+func (m *Session) lastStepNotice() stepNotice {
 	h := &m.History
-	if h.noticeText() == "" || !m.View.CanEdit {
-		return nil
+	text := h.noticeText()
+	if text == "" || !m.View.CanEdit {
+		return stepNotice{}
 	}
 
-	action := ""
-	do := func() {}
+	out := stepNotice{text: text, isRunning: text != h.FooterMessage}
 	if n := len(h.undoStack); n > 0 && h.FooterMessage == h.undoStack[n-1].Description && h.undoStack[n-1].Undo != nil {
-		action = i18n.T("common.undo")
-		do = m.Undo
+		out.offersUndo = true
 	} else if n := len(h.redoStack); n > 0 && h.FooterMessage == i18n.T("desk.undone", h.redoStack[n-1].Description) {
-		action = i18n.T("common.redo")
-		do = m.Redo
+		out.offersRedo = true
 	}
 
-	if text := h.noticeText(); text != h.FooterMessage { // the step is still running
-		return widget.NewBanner(widget.BannerNotice, text, action, do)
+	return out
+}
+
+func (m *Session) buildStepBanner(step stepNotice) fyne.CanvasObject {
+	kind := widget.BannerSuccess
+	if step.isRunning {
+		kind = widget.BannerNotice
 	}
 
-	return widget.NewBanner(widget.BannerSuccess, h.FooterMessage, action, do)
+	switch {
+	case step.offersUndo:
+		return widget.NewBanner(kind, step.text, i18n.T("common.undo"), m.Undo)
+	case step.offersRedo:
+		return widget.NewBanner(kind, step.text, i18n.T("common.redo"), m.Redo)
+	}
+
+	return widget.NewBanner(kind, step.text, "", func() {})
 }
 
 // noticeText returns the text that the footer shows now.

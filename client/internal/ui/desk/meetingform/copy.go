@@ -26,17 +26,16 @@ import (
 // details and the likely date of the next meeting. sourceIsOpen means that an editor is showing the source meeting,
 // which must then stay loaded after the form closes.
 func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool) {
-	mf.services.Device.OpenMeeting(source.ID)
-	m := desk.MeetingForm{
-		Kind:          source.Kind,
-		Place:         source.Place,
-		Body:          source.Body,
-		HostUnit:      source.HostUnit,
-		FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress,
-	}
+	mf.env.Device.OpenMeeting(source.ID)
+	m := mf.env.MeetingAdmin.MeetingEditorView(source.ID).Form // empty until the source has loaded
+	m.Kind = source.Kind
+	m.Place = source.Place
+	m.Body = source.Body
+	m.HostUnit = source.HostUnit
+	m.Ends = time.Time{}
 
-	m.Title, m.Starts = guessNextTitleAndStart(source.Title, source.Starts, mf.host.Now())
-	m.Starts = avoidDayOff(mf.services.RoomAdmin.Org().Room.DaysOff, source.Starts, m.Starts)
+	m.Title, m.Starts = guessNextTitleAndStart(source.Title, source.Starts, time.Now())
+	m.Starts = avoidDayOff(mf.env.RoomAdmin.Org().Room.DaysOff, source.Starts, m.Starts)
 	if !source.Ends.IsZero() {
 		m.Ends = source.Ends.AddDate(0, 0, daysBetween(source.Starts, m.Starts))
 	}
@@ -44,7 +43,7 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 	x := newMeetingFields(mf, "from "+source.ID, m)
 	what := newCopyPreviewPanel(mf, source.ID)
 	if !sourceIsOpen {
-		x.form.OnClosed = func() { mf.services.Device.LeaveMeeting(source.ID) }
+		x.form.OnClosed = func() { mf.env.Device.LeaveMeeting(source.ID) }
 	}
 
 	ready, _ := what.refresh()
@@ -56,7 +55,7 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 
 		ready = isReady
 		if ready && !wasReady && x.formOfAddress.SelectedIndex() == 0 { // the source meeting has just been loaded
-			address := mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress
+			address := mf.env.MeetingAdmin.MeetingEditorView(source.ID).Form.Address
 			x.formOfAddress.Set(max(slices.Index(formsOfAddress, address), 0), true)
 		}
 
@@ -72,13 +71,13 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 			return nil
 		}
 
-		id, err := mf.services.MeetingAdmin.CopyMeeting(source.ID, m, what.selectedOptions())
+		id, err := mf.env.MeetingAdmin.CopyMeeting(source.ID, m, what.selectedOptions())
 		if id == "" {
 			return err
 		}
 
 		x.form.Close()
-		mf.onCreated(id, err)
+		mf.showCreated(id, err)
 		return nil
 	}
 
@@ -90,13 +89,20 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 
 // copyPreviewPanel offers what can be copied, once the source meeting has loaded.
 type copyPreviewPanel struct {
-	forms     *Forms
-	sourceID  string
-	summary   desk.CopySummary
+	forms    *Forms
+	sourceID string
+	copyPreview
 	component *pane.Component
 	// chosenItems and chosenOptions hold the check boxes that the user has changed. The others have their defaults.
 	chosenItems   map[meeting.ItemID]bool
 	chosenOptions map[copyOption]bool
+}
+
+// copyPreview is the model of a copyPreviewPanel.
+type copyPreview struct {
+	summary   desk.CopySummary
+	isLoaded  bool
+	errorCode string // why the source meeting is not available, or ""
 }
 
 type copyOption int
@@ -140,21 +146,20 @@ func (x *copyPreviewPanel) selectedOptions() desk.CopyOptions {
 
 // refresh updates the panel. It reports whether the meeting can be copied now and whether the panel was rebuilt.
 func (x *copyPreviewPanel) refresh() (ready, rebuilt bool) {
-	var loaded bool
-	x.summary, loaded = x.forms.services.MeetingAdmin.PreviewCopy(x.sourceID)
-	gone := x.forms.services.MeetingAdmin.MeetingEditorView(x.sourceID).UnavailableErrorCode
+	x.summary, x.isLoaded = x.forms.env.MeetingAdmin.PreviewCopy(x.sourceID)
+	x.errorCode = x.forms.env.MeetingAdmin.MeetingEditorView(x.sourceID).UnavailableErrorCode
 
-	rebuilt = x.component.RebuildIfChanged([]any{x.summary, loaded, gone}, func() fyne.CanvasObject {
+	rebuilt = x.component.RebuildIfChanged(x.copyPreview, func() fyne.CanvasObject {
 		switch {
-		case gone != "":
-			return widget.NewBanner(widget.BannerError, i18n.Refusal(gone), "", nil)
-		case !loaded:
+		case x.errorCode != "":
+			return widget.NewBanner(widget.BannerError, i18n.Refusal(x.errorCode), "", nil)
+		case !x.isLoaded:
 			return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
 		}
 		return x.build()
 	})
 
-	return loaded && gone == "", rebuilt
+	return x.isLoaded && x.errorCode == "", rebuilt
 }
 
 func (x *copyPreviewPanel) build() fyne.CanvasObject {

@@ -39,36 +39,10 @@ func (d *DetailsForms) openDiscardForm() {
 		widget.NewText(i18n.T("discard.help"), widget.StyleSecondary), reason.Object())
 }
 
-func sameMeeting(a, b desk.MeetingForm) bool {
-	sameDetails := a.Title == b.Title && a.Kind == b.Kind && a.FormOfAddress == b.FormOfAddress
-	sameHost := a.Body == b.Body && a.HostUnit == b.HostUnit
-	sameSchedule := a.Place == b.Place && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
-	return sameDetails && sameHost && sameSchedule
-}
-
-func mergeMeeting(current, from, to desk.MeetingForm, ifUnchanged bool) desk.MeetingForm {
-	form.MergeField(&current.Title, from.Title, to.Title, ifUnchanged)
-	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
-	form.MergeField(&current.Place, from.Place, to.Place, ifUnchanged)
-	form.MergeField(&current.FormOfAddress, from.FormOfAddress, to.FormOfAddress, ifUnchanged)
-	form.MergeField(&current.Body, from.Body, to.Body, ifUnchanged)
-	form.MergeField(&current.HostUnit, from.HostUnit, to.HostUnit, ifUnchanged)
-
-	// Treat the start and end times as one field. If the edit changed either time, both times are copied together.
-	editChangesTimes := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
-	timesAreUnchanged := current.Starts.Equal(from.Starts) && current.Ends.Equal(from.Ends)
-	if editChangesTimes && (!ifUnchanged || timesAreUnchanged) {
-		current.Starts = to.Starts
-		current.Ends = to.Ends
-	}
-
-	return current
-}
-
 // Open opens the autosaving form with the meeting's details.
 func (d *DetailsForms) Open() {
 	x := newMeetingFields(d.forms, d.meeting.ID, d.meeting.View.Form)
-	x.addOrganizerFields(d.forms.services.RoomAdmin.Org(), d.meeting.View.Form, false, d.meeting.View.IsUnitDraft)
+	x.addOrganizerFields(d.forms.env.RoomAdmin.Org(), d.meeting.View.Form, false, d.meeting.View.IsUnitDraft)
 	e := &meetingedit.FormEditTracker[desk.MeetingForm]{
 		Session:   d.meeting,
 		BaseValue: d.meeting.View.Form,
@@ -96,12 +70,7 @@ func (d *DetailsForms) Open() {
 
 	objects := x.objects()
 	if v := d.meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() { // autosaving a half-typed date would withdraw all replies
-		objects = append(x.organizerFields(),
-			x.title.Field,
-			x.kind.Object(),
-			x.formOfAddress.Object(i18n.T("desk.address")),
-			widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary),
-		)
+		objects = append(x.objectsWithoutSchedule(), widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary))
 	}
 
 	x.form.Open(i18n.T("desk.details"), i18n.T("common.done"), objects...)

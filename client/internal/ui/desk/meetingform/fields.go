@@ -24,9 +24,24 @@ func formOfAddressLabels() []string {
 	return []string{i18n.T("desk.address_comrade"), i18n.T("desk.address_sir_madam"), i18n.T("desk.address_deputy")}
 }
 
+// textField is a line of text in the meeting form.
+type textField struct {
+	labelKey, hintKey string
+	isRequired        bool
+	maxRunes          int
+	in                func(*desk.MeetingForm) *string
+}
+
+// textFields lists the lines of text that are not part of the schedule. Those after the kind follow the times.
+var textFields = []textField{
+	{"desk.meeting_title", "desk.meeting_title_hint", true, meeting.MaxTitle, func(m *desk.MeetingForm) *string { return &m.Title }},
+	{"desk.kind", "desk.kind_hint", false, meeting.MaxKind, func(m *desk.MeetingForm) *string { return &m.Kind }},
+}
+
 // meetingFields holds the fields of the meeting form.
 type meetingFields struct {
 	form                *form.Form
+	texts               []*form.Input // one for each of textFields
 	title, kind, place  *form.Input
 	firstDay, startTime *form.Input
 	lastDay, endTime    *form.Input
@@ -42,14 +57,19 @@ type meetingFields struct {
 func newMeetingFields(mf *Forms, draftID string, m desk.MeetingForm) *meetingFields {
 	f := form.New(mf.host, "meeting", draftID)
 	f.UseFullWidth = true
-	title := f.AddInput(i18n.T("desk.meeting_title"), i18n.T("desk.meeting_title_hint"), m.Title, true, meeting.MaxTitle)
-	kind := f.AddInput(i18n.T("desk.kind"), i18n.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind)
-	f.AddSuggestions(kind, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfMeetingKinds))
+
+	var texts []*form.Input
+	for _, t := range textFields {
+		texts = append(texts, f.AddInput(i18n.T(t.labelKey), i18n.T(t.hintKey), *t.in(&m), t.isRequired, t.maxRunes))
+	}
+
 	x := addScheduleInputs(mf, f, m)
-	x.title = title
-	x.kind = kind
-	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.FormOfAddress), 0))
-	x.addOrganizerFields(mf.services.RoomAdmin.Org(), m, true, true)
+	x.texts = texts
+	x.title = texts[0]
+	x.kind = texts[1]
+	f.AddSuggestions(x.kind, mf.env.RoomAdmin.People().SuggestionEntries(roster.ListOfMeetingKinds))
+	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.Address), 0))
+	x.addOrganizerFields(mf.env.RoomAdmin.Org(), m, true, true)
 	f.NonTextControlValues = func() any { return []any{x.formOfAddress.SelectedIndex(), x.body.Selected(), x.hostUnit.Selected()} }
 
 	return x
@@ -67,7 +87,7 @@ func addScheduleInputs(mf *Forms, f *form.Form, m desk.MeetingForm) *meetingFiel
 	}
 
 	x.lastDay = f.AddInput(i18n.T("desk.last_day"), i18n.T("desk.last_day_hint"), lastDayText(m), false, 20)
-	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().HallNames())
+	f.AddSuggestions(x.place, mf.env.RoomAdmin.People().HallNames())
 	f.ConfigureAsDateInput(x.firstDay)
 	f.ConfigureAsDateInput(x.lastDay)
 	f.ConfigureAsTimeInput(x.startTime)
@@ -84,7 +104,19 @@ func (x *meetingFields) objects(extra ...fyne.CanvasObject) []fyne.CanvasObject 
 		x.timeFields(),
 		x.conflicts.Object(),
 	)
-	return append(append(fields, extra...), x.formOfAddress.Object(i18n.T("desk.address")))
+	return slices.Concat(fields, extra, x.lastObjects())
+}
+
+// objectsWithoutSchedule is like objects, without the place and the times.
+func (x *meetingFields) objectsWithoutSchedule() []fyne.CanvasObject {
+	return append(append(x.organizerFields(), x.title.Field, x.kind.Object()), x.lastObjects()...)
+}
+
+func (x *meetingFields) lastObjects() (out []fyne.CanvasObject) {
+	for _, in := range x.texts[2:] {
+		out = append(out, in.Object())
+	}
+	return append(out, x.formOfAddress.Object(i18n.T("desk.address")))
 }
 
 func (x *meetingFields) timeFields() fyne.CanvasObject {
@@ -100,9 +132,11 @@ func (x *meetingFields) timeFields() fyne.CanvasObject {
 // returns false.
 func (x *meetingFields) readFormValues() (desk.MeetingForm, bool) {
 	m, ok := x.readSchedule()
-	m.Title = x.title.Value()
-	m.Kind = x.kind.Value()
-	m.FormOfAddress = formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]
+	for i, t := range textFields {
+		*t.in(&m) = x.texts[i].Value()
+	}
+
+	m.Address = formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]
 	m.Body = x.body.Selected()
 	m.HostUnit = x.hostUnit.Selected()
 	return m, ok
@@ -159,14 +193,15 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 // not report inconsistent start and end times; that happens only when the form is closed.
 func (x *meetingFields) readValidValues(base desk.MeetingForm) desk.MeetingForm {
 	m := desk.MeetingForm{
-		Title:         x.title.ValueOr(base.Title),
-		Kind:          x.kind.ValueOr(base.Kind),
-		Place:         x.place.ValueOr(base.Place),
-		FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
-		Starts:        base.Starts,
-		Ends:          base.Ends,
-		Body:          x.body.Selected(),
-		HostUnit:      cmp.Or(x.hostUnit.Selected(), base.HostUnit),
+		Place:    x.place.ValueOr(base.Place),
+		Address:  formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
+		Starts:   base.Starts,
+		Ends:     base.Ends,
+		Body:     x.body.Selected(),
+		HostUnit: cmp.Or(x.hostUnit.Selected(), base.HostUnit),
+	}
+	for i, t := range textFields {
+		*t.in(&m) = x.texts[i].ValueOr(*t.in(&base))
 	}
 	if m.Body == "" && !x.isBodyCleared {
 		m.Body = base.Body
@@ -189,8 +224,10 @@ func (x *meetingFields) readValidValues(base desk.MeetingForm) desk.MeetingForm 
 
 // applyRemoteChanges shows other users' changes in the fields that this user has not edited.
 func (x *meetingFields) applyRemoteChanges(base, current desk.MeetingForm) {
-	x.title.ApplyRemoteChange(base.Title, current.Title)
-	x.kind.ApplyRemoteChange(base.Kind, current.Kind)
+	for i, t := range textFields {
+		x.texts[i].ApplyRemoteChange(*t.in(&base), *t.in(&current))
+	}
+
 	x.place.ApplyRemoteChange(base.Place, current.Place)
 	x.firstDay.ApplyRemoteChange(form.FormatDate(base.Starts), form.FormatDate(current.Starts))
 	x.startTime.ApplyRemoteChange(form.FormatTimeOfDay(base.Starts), form.FormatTimeOfDay(current.Starts))
@@ -203,9 +240,37 @@ func (x *meetingFields) applyRemoteChanges(base, current desk.MeetingForm) {
 	if x.hostUnit.Selected() == base.HostUnit {
 		x.hostUnit.Select(current.HostUnit)
 	}
-	if formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)] == base.FormOfAddress {
-		x.formOfAddress.Set(max(slices.Index(formsOfAddress, current.FormOfAddress), 0), true)
+	if formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)] == base.Address {
+		x.formOfAddress.Set(max(slices.Index(formsOfAddress, current.Address), 0), true)
 	}
+}
+
+func sameMeeting(a, b desk.MeetingForm) bool {
+	hasSameTimes := a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
+	b.Starts = a.Starts // == would also compare the time zones
+	b.Ends = a.Ends
+	return hasSameTimes && a == b
+}
+
+func mergeMeeting(current, from, to desk.MeetingForm, ifUnchanged bool) desk.MeetingForm {
+	for _, t := range textFields {
+		form.MergeField(t.in(&current), *t.in(&from), *t.in(&to), ifUnchanged)
+	}
+
+	form.MergeField(&current.Place, from.Place, to.Place, ifUnchanged)
+	form.MergeField(&current.Address, from.Address, to.Address, ifUnchanged)
+	form.MergeField(&current.Body, from.Body, to.Body, ifUnchanged)
+	form.MergeField(&current.HostUnit, from.HostUnit, to.HostUnit, ifUnchanged)
+
+	// Treat the start and end times as one field. If the edit changed either time, both times are copied together.
+	editChangesTimes := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
+	timesAreUnchanged := current.Starts.Equal(from.Starts) && current.Ends.Equal(from.Ends)
+	if editChangesTimes && (!ifUnchanged || timesAreUnchanged) {
+		current.Starts = to.Starts
+		current.Ends = to.Ends
+	}
+
+	return current
 }
 
 // lastDayText returns the end date, or "" if the meeting ends on the day it starts.

@@ -10,62 +10,40 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
 
-// Services holds the feature services that the package uses.
-type Services struct {
-	Device       DeviceService
-	MeetingAdmin MeetingAdmin
-	RoomAdmin    RoomAdmin
-}
-
-// DeviceService is implemented by device.Device.
-type DeviceService interface {
-	OpenMeeting(meetingID string)
-	LeaveMeeting(meetingID string)
-}
-
-// MeetingAdmin is implemented by desk.MeetingService.
-type MeetingAdmin interface {
-	MeetingEditorView(meetingID string) desk.MeetingEditorView
-	PreviewCopy(meetingID string) (summary desk.CopySummary, ok bool)
-	CopyMeeting(meetingID string, f desk.MeetingForm, options desk.CopyOptions) (id string, err error)
-	CreateMeeting(desk.MeetingForm) (id string, err error)
-	ScheduleConflicts(meetingID, chairsFromID string, f desk.MeetingForm) []desk.ScheduleConflict
-}
-
-// RoomAdmin is implemented by admin.RoomService.
-type RoomAdmin interface {
-	People() admin.PeopleView
-	Org() admin.OrgView
-}
+var _ = shell.Handle(func(env shell.Env, r route.NewMeeting) {
+	New(env, env.Shell.ScreenHost()).OpenFromList(env.Agenda.Meetings(), r.IsCopy)
+})
 
 // Forms opens the forms that create a meeting.
 type Forms struct {
-	host      *pane.Host
-	services  Services
-	onCreated func(id string, lastErr error)
+	env  shell.Env
+	host *pane.Host
 }
 
-// New creates the forms. They call onCreated with the ID of each new meeting. If a meeting was copied only in part,
-// onCreated also receives the error in lastErr.
-func New(host *pane.Host, services Services, onCreated func(id string, lastErr error)) *Forms {
-	return &Forms{host: host, services: services, onCreated: onCreated}
+// New creates the forms, which open on host.
+func New(env shell.Env, host *pane.Host) *Forms { return &Forms{env: env, host: host} }
+
+// showCreated opens the page of a new meeting. err is set if it was copied only in part.
+func (mf *Forms) showCreated(id string, err error) {
+	mf.env.Shell.Go(route.Meeting{ID: id})
+	mf.env.Shell.ShowCommandResult(err)
 }
 
 // OpenNewMeetingForm opens the form for a new meeting. earlier lists the user's past meetings, latest first; the form
 // offers the unfinished items of one of them.
 func (mf *Forms) OpenNewMeetingForm(earlier []agenda.MeetingRow) {
-	x := newMeetingFields(mf, "new", proposedOrganizers(mf.services.RoomAdmin.Org()))
+	x := newMeetingFields(mf, "new", proposedOrganizers(mf.env.RoomAdmin.Org()))
 	unfinished := newUnfinishedItemsPanel(mf, x, earlier)
 	updateConflicts := x.watchConflicts(mf, "", "")
 	x.form.OnModelChange = func() {
@@ -86,7 +64,7 @@ func (mf *Forms) OpenNewMeetingForm(earlier []agenda.MeetingRow) {
 		}
 
 		x.form.Close()
-		mf.onCreated(id, err)
+		mf.showCreated(id, err)
 		return nil
 	}
 
@@ -131,5 +109,5 @@ func (mf *Forms) OpenFromList(v agenda.MeetingsView, isCopy bool) {
 	)
 
 	help := widget.NewText(i18n.T("desk.copy_from_help"), widget.StyleSecondary)
-	mf.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.copy_from"), mf.host.Back, help, list.Object())})
+	mf.host.Push(&pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.copy_from"), mf.host.Back, help, list.Object())})
 }

@@ -18,16 +18,22 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// NoticesModel returns the data that Notices depends on.
-func (d *DetailsForms) NoticesModel() any {
-	v := d.meeting.View
-	return []any{v.DraftDeletion, v.Conflicts, v.LateAdvanceVotes}
+// Notices is what the editor says about a deleted draft, conflicts, and advance votes that end too late.
+type Notices struct {
+	deletion  desk.DraftDeletion
+	conflicts []desk.ScheduleConflict
+	lateVotes []desk.LateAdvanceVote
 }
 
-// Notices returns banners for a deleted draft, for conflicts, and for advance votes that end too late.
-func (d *DetailsForms) Notices() []fyne.CanvasObject {
+// Notices returns the current notices.
+func (d *DetailsForms) Notices() Notices {
 	v := d.meeting.View
-	if deleted := v.DraftDeletion; !deleted.At.IsZero() {
+	return Notices{deletion: v.DraftDeletion, conflicts: v.Conflicts, lateVotes: v.LateAdvanceVotes}
+}
+
+// BuildNotices returns the banners for the notices.
+func (d *DetailsForms) BuildNotices(n Notices) []fyne.CanvasObject {
+	if deleted := n.deletion; !deleted.At.IsZero() {
 		at := deleted.At.Local()
 		text := i18n.JoinWithDots(i18n.T("discard.done"), deleted.Reason, deleted.DeletedBy, datefmt.Time(at)+" "+datefmt.Date(at))
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, text, i18n.T("discard.undo"), func() {
@@ -35,8 +41,8 @@ func (d *DetailsForms) Notices() []fyne.CanvasObject {
 		})}
 	}
 
-	banners := conflictBanners(v.Conflicts)
-	for _, vote := range v.LateAdvanceVotes[:min(len(v.LateAdvanceVotes), maxConflictBanners)] {
+	banners := conflictBanners(n.conflicts)
+	for _, vote := range n.lateVotes[:min(len(n.lateVotes), maxConflictBanners)] {
 		deadline := vote.Deadline.Local()
 		banners = append(banners, widget.NewBanner(
 			widget.BannerNotice,
@@ -102,7 +108,7 @@ func conflictBanners(conflicts []desk.ScheduleConflict) (out []fyne.CanvasObject
 func (x *meetingFields) watchConflicts(mf *Forms, meetingID, chairsFromID string) (update func()) {
 	update = func() {
 		starts, ends, _, _ := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
-		conflicts := mf.services.MeetingAdmin.ScheduleConflicts(meetingID, chairsFromID, desk.MeetingForm{
+		conflicts := mf.env.MeetingAdmin.ScheduleConflicts(meetingID, chairsFromID, desk.MeetingForm{
 			Place:  x.place.Value(),
 			Starts: starts,
 			Ends:   ends,

@@ -26,6 +26,12 @@ type unfinishedItemsPanel struct {
 	component *pane.Component
 }
 
+// unfinishedItems is the model of an unfinishedItemsPanel.
+type unfinishedItems struct {
+	sourceID, sourceTitle string
+	items                 []desk.UnfinishedItem
+}
+
 func newUnfinishedItemsPanel(mf *Forms, fields *meetingFields, earlier []agenda.MeetingRow) *unfinishedItemsPanel {
 	held := slices.DeleteFunc(slices.Clone(earlier), func(m agenda.MeetingRow) bool {
 		return m.Phase != meeting.Closed || m.CancellationReason != ""
@@ -51,24 +57,23 @@ func (p *unfinishedItemsPanel) refresh() {
 	if best := p.held[max(sameKind, 0)]; best.ID != p.source.ID && len(p.chosen) == 0 {
 		p.close()
 		p.source = best
-		p.forms.services.Device.OpenMeeting(best.ID)
+		p.forms.env.Device.OpenMeeting(best.ID)
 	}
 
-	summary, _ := p.forms.services.MeetingAdmin.PreviewCopy(p.source.ID)
-	if p.component.RebuildIfChanged([]any{p.source.ID, summary.Unfinished}, func() fyne.CanvasObject {
-		return p.build(summary.Unfinished)
-	}) {
+	summary, _ := p.forms.env.MeetingAdmin.PreviewCopy(p.source.ID)
+	m := unfinishedItems{sourceID: p.source.ID, sourceTitle: p.source.Title, items: summary.Unfinished}
+	if p.component.RebuildIfChanged(m, func() fyne.CanvasObject { return p.build(m) }) {
 		p.fields.form.Refresh()
 	}
 }
 
-func (p *unfinishedItemsPanel) build(items []desk.UnfinishedItem) fyne.CanvasObject {
-	if len(items) == 0 {
+func (p *unfinishedItemsPanel) build(m unfinishedItems) fyne.CanvasObject {
+	if len(m.items) == 0 {
 		return nil
 	}
 
-	objects := []fyne.CanvasObject{widget.NewText(i18n.T("next.unfinished_of", p.source.Title), widget.StyleBody)}
-	for _, i := range items {
+	objects := []fyne.CanvasObject{widget.NewText(i18n.T("next.unfinished_of", m.sourceTitle), widget.StyleBody)}
+	for _, i := range m.items {
 		box := form.NewOptionGroup(true, []string{unfinishedItemLabel(i)})
 		box.Set(0, slices.Contains(p.chosen, i.ID))
 		box.OnChange = func() {
@@ -94,9 +99,9 @@ func unfinishedItemLabel(i desk.UnfinishedItem) string {
 // createMeeting creates the meeting with the ticked items. Its results are those of desk.MeetingService.CopyMeeting.
 func (p *unfinishedItemsPanel) createMeeting(m desk.MeetingForm) (id string, err error) {
 	if len(p.chosen) > 0 {
-		return p.forms.services.MeetingAdmin.CopyMeeting(p.source.ID, m, desk.CopyOptions{Unfinished: p.chosen, ItemsOnly: true})
+		return p.forms.env.MeetingAdmin.CopyMeeting(p.source.ID, m, desk.CopyOptions{Unfinished: p.chosen, ItemsOnly: true})
 	}
-	if id, err = p.forms.services.MeetingAdmin.CreateMeeting(m); err != nil {
+	if id, err = p.forms.env.MeetingAdmin.CreateMeeting(m); err != nil {
 		return "", err
 	}
 	return id, nil
@@ -105,6 +110,6 @@ func (p *unfinishedItemsPanel) createMeeting(m desk.MeetingForm) (id string, err
 // close releases the loaded meeting.
 func (p *unfinishedItemsPanel) close() {
 	if p.source.ID != "" {
-		p.forms.services.Device.LeaveMeeting(p.source.ID)
+		p.forms.env.Device.LeaveMeeting(p.source.ID)
 	}
 }

@@ -58,10 +58,10 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 
 // isChairman reports whether a person is the recorded chairman of the meeting's body.
 func (pp *Pages) isChairman(person device.PersonRow) bool {
-	structure := pp.services.RoomAdmin.People().Org
+	structure := pp.env.RoomAdmin.People().Org
 	m := pp.meeting.View.Form
 
-	day := pp.services.RoomAdmin.Org().Me.Today
+	day := pp.env.RoomAdmin.Org().Me.Today
 	if !m.Starts.IsZero() {
 		day = org.DateOf(m.Starts)
 	}

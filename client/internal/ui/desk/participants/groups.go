@@ -24,9 +24,9 @@ func groupOptions(groups []admin.Group) (options []input.MenuOption) {
 // showGroups opens the menu of saved groups and passes the people of the picked one to add. For the room's
 // administrators, the last entry deletes a group.
 func (pp *Pages) showGroups(anchor fyne.CanvasObject, add func([]meeting.Participant)) {
-	groups := pp.services.RoomAdmin.Groups()
+	groups := pp.env.RoomAdmin.Groups()
 	options := groupOptions(groups)
-	if pp.services.RoomAdmin.People().CanEditLists {
+	if pp.env.RoomAdmin.People().CanEditLists {
 		options = append(options, input.MenuOption{Label: i18n.T("groups.delete")})
 	}
 
@@ -58,7 +58,7 @@ func (pp *Pages) openSaveGroupForm(people []desk.ParticipantRow) {
 	name := f.AddInput(i18n.T("groups.name"), i18n.T("groups.name_hint"), "", true, roster.MaxName)
 
 	var names []string
-	for _, g := range pp.services.RoomAdmin.Groups() {
+	for _, g := range pp.env.RoomAdmin.Groups() {
 		names = append(names, g.Name)
 	}
 
@@ -69,7 +69,7 @@ func (pp *Pages) openSaveGroupForm(people []desk.ParticipantRow) {
 	}
 
 	f.Save = func() error {
-		pp.services.RoomAdmin.SaveGroup(name.Value(), participants, f.BeginRequest(func() {
+		pp.env.RoomAdmin.SaveGroup(name.Value(), participants, f.BeginRequest(func() {
 			pp.meeting.ShowUndoNotice(i18n.T("groups.saved", name.Value()))
 		}))
 		return nil

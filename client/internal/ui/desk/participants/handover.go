@@ -13,7 +13,7 @@ import (
 // HandoverStep returns the next step of a unit's draft: its author adds a room secretary, who then takes it over.
 func (pp *Pages) HandoverStep() pane.Step {
 	m := pp.meeting
-	v := pp.services.RoomAdmin.Org()
+	v := pp.env.RoomAdmin.Org()
 
 	isRoomSecretary := func(id meeting.PersonID) bool { return v.Room.People[id].IsSecretary() && !v.Room.Locked[id] }
 	if isRoomSecretary(v.Me.Person) {

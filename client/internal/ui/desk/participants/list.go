@@ -99,31 +99,53 @@ func (l *listTab) build(wide bool) fyne.CanvasObject {
 	return pane.WithSidebar(list, l.roster.object, rosterPanelWidth)
 }
 
+type listModel struct {
+	people        []desk.ParticipantRow
+	memberUpdates []meeting.Participant
+	canEdit       bool
+}
+
+type toolbarModel struct {
+	summary               string
+	canEdit, hasSelection bool
+	showsRoster, hasUnits bool
+	invitedUnitCount      int
+}
+
 // refreshList updates the participants' half of the tab and reports whether it changed.
 func (l *listTab) refreshList() bool {
 	v := l.meeting.View
-	changed := l.notices.RebuildIfChanged([]any{v.People, v.CanEdit, v.MemberUpdates}, func() fyne.CanvasObject {
-		l.table.SetRows(l.rows())
-		return l.memberUpdateBanner()
+	list := listModel{people: v.People, memberUpdates: v.MemberUpdates, canEdit: v.CanEdit}
+	changed := l.notices.RebuildIfChanged(list, func() fyne.CanvasObject {
+		l.table.SetRows(l.rows(list))
+		return l.memberUpdateBanner(list)
 	})
-	model := []any{l.meeting.ParticipantSummary(), len(l.table.Selection()), v.CanEdit, l.roster == nil, len(v.InvitedUnits)}
-	return l.toolbar.RebuildIfChanged(model, l.buildToolbar) || changed
+
+	toolbar := toolbarModel{
+		summary:          l.meeting.ParticipantSummary(),
+		canEdit:          v.CanEdit,
+		hasSelection:     len(l.table.Selection()) > 0,
+		showsRoster:      l.roster != nil,
+		hasUnits:         len(l.env.RoomAdmin.Org().Room.Org.Units) > 0,
+		invitedUnitCount: len(v.InvitedUnits),
+	}
+	return l.toolbar.RebuildIfChanged(toolbar, func() fyne.CanvasObject { return l.buildToolbar(toolbar) }) || changed
 }
 
-func (l *listTab) rows() []table.Row {
+func (l *listTab) rows(m listModel) []table.Row {
 	var labels, details []string
 	for _, o := range rolePresetOptions() {
 		labels = append(labels, o.Label)
 		details = append(details, o.Detail)
 	}
 
-	rows := make([]table.Row, len(l.meeting.View.People))
-	for i, p := range l.meeting.View.People {
+	rows := make([]table.Row, len(m.people))
+	for i, p := range m.people {
 		role := table.Cell{Text: rolesText(p.Participant), Options: labels, OptionDetails: details}
 		if p.HasRole(meeting.Chair) || p.HasRole(meeting.Secretary) {
 			role.Color = theme.AccentColor
 		}
-		if l.meeting.View.CanEdit {
+		if m.canEdit {
 			role.OnChoose = func(preset int) { l.setRoles(l.participants([]string{string(p.Person)}), rolePresets[preset]) }
 		}
 
@@ -158,32 +180,31 @@ func (pp *Pages) participants(ids []string) (out []desk.ParticipantRow) {
 }
 
 // buildToolbar builds one row whose height does not depend on the selection, so that selecting moves no row.
-func (l *listTab) buildToolbar() fyne.CanvasObject {
-	v := l.meeting.View
+func (l *listTab) buildToolbar(m toolbarModel) fyne.CanvasObject {
 	buttons := widget.NewWrappingRow(6)
-	if v.CanEdit && l.roster == nil {
+	if m.canEdit && !m.showsRoster {
 		buttons.Add(widget.NewButton(i18n.T("desk.add_person"), widget.ButtonTinted, l.addPeople).WithIcon(icons.Plus))
 	}
 
-	if v.CanEdit {
+	if m.canEdit {
 		roles := widget.NewButton(i18n.T("desk.change_role"), widget.ButtonTinted, l.showRoles).WithIcon(icons.ChevronDown)
-		roles.SetEnabled(len(l.table.Selection()) > 0)
+		roles.SetEnabled(m.hasSelection)
 		buttons.Add(roles)
 	}
 
-	if v.CanEdit && len(l.services.RoomAdmin.Org().Room.Org.Units) > 0 {
-		buttons.Add(widget.NewButton(i18n.T("units.invited_count", len(v.InvitedUnits)), widget.ButtonPlain, l.OpenInvitedUnits))
+	if m.canEdit && m.hasUnits {
+		buttons.Add(widget.NewButton(i18n.T("units.invited_count", m.invitedUnitCount), widget.ButtonPlain, l.OpenInvitedUnits))
 	}
 
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("desk.row_actions"), nil).WithoutLabel()
 	more.OnTapped = func() { widget.ShowMenu(pane.CanvasOf(more), l.menu(l.table.Selection())...) }
-	more.Hidden = !v.CanEdit
+	more.Hidden = !m.canEdit
 
 	return widget.WithPadding(theme.Gap, 8, widget.Row(
 		8,
 		0,
 		buttons,
-		widget.NewText(l.meeting.ParticipantSummary(), widget.StyleSecondary),
+		widget.NewText(m.summary, widget.StyleSecondary),
 		more,
 	))
 }
@@ -205,7 +226,7 @@ func (l *listTab) menu(ids []string) (out []widget.MenuItem) {
 	}
 
 	add(len(people) == 1, icons.Pencil, "desk.person_role", func() { l.editParticipant(people[0]) })
-	add(l.services.RoomAdmin.People().CanEditLists, icons.Users, "groups.save", func() {
+	add(l.env.RoomAdmin.People().CanEditLists, icons.Users, "groups.save", func() {
 		if len(people) == 0 {
 			people = l.meeting.View.People
 		}

@@ -113,7 +113,7 @@ func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 // buildUpdateFromRosterPanel offers to update a participant's name and position from the room's roster. A meeting
 // stores a copy of these details, and the copy changes only when the user asks for this update.
 func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p desk.ParticipantRow) []fyne.CanvasObject {
-	now, ok := pp.services.RoomAdmin.People().Person(p.Person)
+	now, ok := pp.env.RoomAdmin.People().Person(p.Person)
 	matchesRoster := now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit
 	if !ok || matchesRoster {
 		return nil

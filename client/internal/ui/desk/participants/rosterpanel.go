@@ -93,7 +93,7 @@ func (r *rosterPanel) refreshChairmanOffer() bool {
 	leads := func(p desk.ParticipantRow) bool { return p.Chairman || p.HasRole(meeting.Chair) }
 
 	at := slices.IndexFunc(v.NonParticipants, func(p device.PersonRow) bool { return slices.Contains(selected, string(p.ID)) })
-	if at >= 0 && !slices.ContainsFunc(v.People, leads) && len(r.services.RoomAdmin.People().Org.Bodies) == 0 {
+	if at >= 0 && !slices.ContainsFunc(v.People, leads) && len(r.env.RoomAdmin.People().Org.Bodies) == 0 {
 		first = v.NonParticipants[at]
 	}
 
@@ -116,14 +116,16 @@ func (r *rosterPanel) refreshChairmanOffer() bool {
 // addPeople opens the roster on a page of its own, for narrow screens.
 func (pp *Pages) addPeople() {
 	r := pp.newRosterPanel(pp.host.Back)
-	pp.host.Stack.Push(
-		pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.add_person"), pp.host.Back, nil, r.object), Refresh: func() bool {
+	pp.host.Push(&pane.Page{
+		IsPanel: true,
+		Object:  pane.PageLayout(i18n.T("desk.add_person"), pp.host.Back, nil, r.object),
+		Load: func() (any, bool) {
 			if r.refresh() {
 				r.object.Refresh()
 			}
-			return pp.meeting.View.CanEdit
-		}},
-	)
+			return nil, pp.meeting.View.CanEdit
+		},
+	})
 }
 
 func (r *rosterPanel) addToMeeting(people []meeting.Participant) {
@@ -141,15 +143,23 @@ func (r *rosterPanel) selectFirstMatch(query string) {
 	}
 }
 
+type rosterList struct {
+	people []device.PersonRow
+	query  string
+}
+
+type rosterButtons struct{ hasGroups, mayImport bool }
+
 // refresh updates the panel and reports whether its layout changed.
 func (r *rosterPanel) refresh() bool {
-	changed := r.emptyNote.RebuildIfChanged([]any{r.meeting.View.NonParticipants, r.search.Text()}, func() fyne.CanvasObject {
-		rows := r.rows()
+	list := rosterList{people: r.meeting.View.NonParticipants, query: r.search.Text()}
+	changed := r.emptyNote.RebuildIfChanged(list, func() fyne.CanvasObject {
+		rows := r.rows(list)
 		r.table.SetRows(rows)
 		switch {
 		case len(rows) > 0:
 			return nil
-		case r.search.Text() != "":
+		case list.query != "":
 			return widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary)
 		}
 		return widget.NewText(i18n.T("desk.roster_empty"), widget.StyleSecondary)
@@ -167,18 +177,15 @@ func (r *rosterPanel) refresh() bool {
 		r.addLabel.SetText(i18n.N("desk.add_count_as", count))
 	}
 
-	return r.buttons.RebuildIfChanged(
-		[]any{len(r.services.RoomAdmin.Groups()) > 0, r.services.RoomAdmin.People().CanEdit},
-		r.buildButtons,
-	) ||
-		changed
+	buttons := rosterButtons{hasGroups: len(r.env.RoomAdmin.Groups()) > 0, mayImport: r.env.RoomAdmin.People().CanEdit}
+	return r.buttons.RebuildIfChanged(buttons, func() fyne.CanvasObject { return r.buildButtons(buttons) }) || changed
 }
 
 // rows returns the people who match the search. Selected people follow them, so that a search keeps the selection.
-func (r *rosterPanel) rows() []table.Row {
-	all := r.meeting.View.NonParticipants
+func (r *rosterPanel) rows(list rosterList) []table.Row {
+	all := list.people
 	selected := r.table.Selection()
-	people := slices.Clone(deskui.SearchPeople(all, r.search.Text()))
+	people := slices.Clone(deskui.SearchPeople(all, list.query))
 	for _, p := range all {
 		if len(people) < len(all) &&
 			slices.Contains(selected, string(p.ID)) &&
@@ -195,16 +202,17 @@ func (r *rosterPanel) rows() []table.Row {
 	return rows
 }
 
-func (r *rosterPanel) buildButtons() fyne.CanvasObject {
+func (r *rosterPanel) buildButtons(m rosterButtons) fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
-	if len(r.services.RoomAdmin.Groups()) > 0 {
+	if m.hasGroups {
 		groups := widget.NewButton(i18n.T("groups.add"), widget.ButtonTinted, nil).WithIcon(icons.Users)
 		groups.OnTapped = func() { r.showGroups(groups, r.addToMeeting) }
 		buttons = append(buttons, groups)
 	}
 
-	if r.OnImportPeople != nil && r.services.RoomAdmin.People().CanEdit {
-		buttons = append(buttons, widget.NewButton(i18n.T("desk.paste_people"), widget.ButtonTinted, r.OnImportPeople).WithIcon(icons.Copy))
+	if m.mayImport {
+		paste := widget.NewButton(i18n.T("desk.paste_people"), widget.ButtonTinted, r.room.OpenPeopleImportPage)
+		buttons = append(buttons, paste.WithIcon(icons.Copy))
 	}
 	if len(buttons) == 0 {
 		return nil

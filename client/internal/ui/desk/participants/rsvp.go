@@ -41,8 +41,7 @@ func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
 }
 
 // ReplyCells returns a table cell with the reply of each person who is asked for one. Pressing it shows the details.
-func (pp *Pages) ReplyCells() map[meeting.PersonID]table.Cell {
-	v := pp.meeting.View.InvitationResponses
+func (pp *Pages) ReplyCells(v desk.InvitationResponsesView) map[meeting.PersonID]table.Cell {
 	cells := map[meeting.PersonID]table.Cell{}
 	for _, row := range v.Rows {
 		label, _ := replyLabelAndIcon(row.Answer.Reply)
@@ -64,10 +63,8 @@ func (pp *Pages) ReplyCells() map[meeting.PersonID]table.Cell {
 }
 
 // BuildReplySummary counts the replies, and offers to remind those who have not replied.
-func (pp *Pages) BuildReplySummary() []fyne.CanvasObject {
+func (pp *Pages) BuildReplySummary(v desk.InvitationResponsesView) []fyne.CanvasObject {
 	m := pp.meeting
-	v := pp.meeting.View.InvitationResponses
-
 	counts := i18n.T("rsvp.counts", v.AttendingCount, v.AbsentCount, v.StandInCount, v.UnansweredCount)
 	if at := v.RemindedAt.Local(); !at.IsZero() && v.UnansweredCount > 0 {
 		counts = i18n.Join("\n", counts, i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)))
@@ -131,64 +128,77 @@ func (pp *Pages) findReplyOfPerson(id meeting.PersonID) (desk.InviteeResponseRow
 	return rows[at], true
 }
 
+type replyModel struct {
+	row         desk.InviteeResponseRow
+	refusalCode string
+	canRecord   bool
+}
+
 // openReplyOfPerson shows one person's reply to the invitation. The secretary can record a reply on that person's
 // behalf, or create an account for the stand-in who will replace the person.
 func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
-	h := pp.host
-	h.PushPanel(func() (any, bool) {
-		row, ok := pp.findReplyOfPerson(id)
-		return []any{row, pp.meeting.RefusalCode}, ok
-	}, func() fyne.CanvasObject {
-		row, _ := pp.findReplyOfPerson(id)
-		label, icon := replyLabelAndIcon(row.Answer.Reply)
-		objects := []fyne.CanvasObject{
-			widget.NewText(row.Name, widget.StyleHeading),
-			widget.NewText(i18n.Join("\n", replyDetailsText(row)), widget.StyleSecondary),
-		}
-
-		var notices []fyne.CanvasObject
-		if pp.meeting.RefusalCode != "" {
-			notices = append(notices, widget.NewBanner(
-				widget.BannerError,
-				i18n.Refusal(pp.meeting.RefusalCode),
-				i18n.T("common.close"),
-				func() { pp.meeting.ShowCommandResult(nil) },
-			))
-		}
-
-		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
-		if row.Answer.Reply == meeting.SendsSubstitute && pp.meeting.View.InvitationResponses.CanRecordResponses {
-			if row.StandInName != "" {
-				objects = append(objects, widget.NewText(i18n.T("role.stand_in_for", row.StandInName, row.Name), widget.StyleBody))
-			} else if pp.services.Agenda.Meetings().CanAdminister {
-				objects = append(objects, widget.NewWrappingRow(
-					theme.Gap,
-					widget.NewButton(i18n.T("rsvp.make_account"), widget.ButtonFilled, func() { pp.openStandInForm(row) }).
-						WithIcon(icons.Plus),
-				))
-			} else {
-				objects = append(objects, widget.NewText(i18n.T("rsvp.account_by_desk"), widget.StyleSecondary))
-			}
-		}
-
-		if !pp.meeting.View.InvitationResponses.CanRecordResponses {
-			return pane.FormLayout(i18n.T("rsvp.list"), h.Back, nil, objects...)
-		}
-
-		replies := widget.NewWrappingRow(theme.Gap,
-			widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonTinted, func() { pp.recordComing(row) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.Absent) }).
-				WithIcon(icons.X))
-		if !row.MustAttendInPerson {
-			replies.Add(
-				widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).
-					WithIcon(icons.Users),
-			)
-		}
-
-		objects = append(objects, form.NewControlLabel(i18n.T("rsvp.note_down")), replies)
-		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(nil, notices...), objects...)
+	var m replyModel
+	pp.host.Push(&pane.Page{
+		IsPanel: true,
+		Load: func() (any, bool) {
+			row, ok := pp.findReplyOfPerson(id)
+			m = replyModel{row: row, refusalCode: pp.meeting.RefusalCode, canRecord: pp.meeting.View.InvitationResponses.CanRecordResponses}
+			return m, ok
+		},
+		Build: func() fyne.CanvasObject { return pp.buildReply(m) },
 	})
+}
+
+func (pp *Pages) buildReply(m replyModel) fyne.CanvasObject {
+	row := m.row
+	label, icon := replyLabelAndIcon(row.Answer.Reply)
+	objects := []fyne.CanvasObject{
+		widget.NewText(row.Name, widget.StyleHeading),
+		widget.NewText(i18n.Join("\n", replyDetailsText(row)), widget.StyleSecondary),
+	}
+
+	var notices []fyne.CanvasObject
+	if m.refusalCode != "" {
+		notices = append(notices, widget.NewBanner(
+			widget.BannerError,
+			i18n.Refusal(m.refusalCode),
+			i18n.T("common.close"),
+			func() { pp.meeting.ShowCommandResult(nil) },
+		))
+	}
+
+	objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
+	if row.Answer.Reply == meeting.SendsSubstitute && m.canRecord {
+		if row.StandInName != "" {
+			objects = append(objects, widget.NewText(i18n.T("role.stand_in_for", row.StandInName, row.Name), widget.StyleBody))
+		} else if pp.env.Agenda.Meetings().CanAdminister {
+			objects = append(objects, widget.NewWrappingRow(
+				theme.Gap,
+				widget.NewButton(i18n.T("rsvp.make_account"), widget.ButtonFilled, func() { pp.openStandInForm(row) }).
+					WithIcon(icons.Plus),
+			))
+		} else {
+			objects = append(objects, widget.NewText(i18n.T("rsvp.account_by_desk"), widget.StyleSecondary))
+		}
+	}
+
+	if !m.canRecord {
+		return pane.FormLayout(i18n.T("rsvp.list"), pp.host.Back, nil, objects...)
+	}
+
+	replies := widget.NewWrappingRow(theme.Gap,
+		widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonTinted, func() { pp.recordComing(row) }).WithIcon(icons.Check),
+		widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.Absent) }).
+			WithIcon(icons.X))
+	if !row.MustAttendInPerson {
+		replies.Add(
+			widget.NewButton(i18n.T("rsvp.stand_in"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.SendsSubstitute) }).
+				WithIcon(icons.Users),
+		)
+	}
+
+	objects = append(objects, form.NewControlLabel(i18n.T("rsvp.note_down")), replies)
+	return pane.WideLayout(i18n.T("rsvp.list"), pp.host.Back, pane.FooterWithNotices(nil, notices...), objects...)
 }
 
 // recordComing records that a person will attend. It asks first if they have a stand-in, whom this reply releases.
@@ -211,7 +221,7 @@ func (pp *Pages) recordComing(row desk.InviteeResponseRow) {
 // for a person with a stand-in, because it could not add the stand-in to the meeting again.
 func (pp *Pages) recordReplyForPerson(row desk.InviteeResponseRow, reply meeting.GiveRSVP) error {
 	reply.Person = row.ID
-	err := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, reply)
+	err := pp.env.Agenda.AnswerInvitation(pp.meeting.ID, reply)
 	if err == nil && row.Answer.Reply != "" && !row.IsImplied && row.StandInName == "" {
 		before := meeting.GiveRSVP{
 			Person:   row.ID,
@@ -222,7 +232,7 @@ func (pp *Pages) recordReplyForPerson(row desk.InviteeResponseRow, reply meeting
 		}
 
 		give := func(a meeting.GiveRSVP) func() error {
-			return func() error { return pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a) }
+			return func() error { return pp.env.Agenda.AnswerInvitation(pp.meeting.ID, a) }
 		}
 		pp.meeting.RecordUndoStep(meetingedit.UndoStep{
 			Description: i18n.T("desk.did_answer", row.Name),
@@ -284,7 +294,7 @@ func (pp *Pages) openStandInForm(row desk.InviteeResponseRow) {
 			p.Order = min(p.Order+1, roster.MaxOrder)
 		}
 
-		if absentee, _ := pp.services.RoomAdmin.People().Person(row.ID); absentee.IsOutsider {
+		if absentee, _ := pp.env.RoomAdmin.People().Person(row.ID); absentee.IsOutsider {
 			p.Kind = roster.KindOutsider
 			p.Until = absentee.Until
 		}
@@ -302,7 +312,7 @@ func (pp *Pages) openStandInForm(row desk.InviteeResponseRow) {
 // addStandIn adds a stand-in with their account, or with a new one in the absentee's unit. If it is not certain which,
 // it asks in a menu below anchor.
 func (pp *Pages) addStandIn(f *form.Form, anchor fyne.CanvasObject, absentee meeting.PersonID, p roster.Person) {
-	room := pp.services.RoomAdmin.People()
+	room := pp.env.RoomAdmin.People()
 	post := org.Post{Title: p.Position, Unit: org.Unit{Name: p.Unit}}
 	if unit := room.Org.PostOn(absentee, org.DateOf(f.Now())).Unit; unit.ID != "" {
 		post.Unit = unit
@@ -310,7 +320,7 @@ func (pp *Pages) addStandIn(f *form.Form, anchor fyne.CanvasObject, absentee mee
 	}
 
 	add := func(account roster.Person) {
-		pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, absentee, account))
+		pp.meeting.ShowCommandResult(pp.env.MeetingAdmin.AddStandIn(pp.meeting.ID, absentee, account))
 	}
 
 	use := func(account roster.Person) {
@@ -322,7 +332,7 @@ func (pp *Pages) addStandIn(f *form.Form, anchor fyne.CanvasObject, absentee mee
 			add(account)
 		default:
 			pin := deskui.GeneratePIN()
-			p.ID = pp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: pin}, f.BeginRequest(func() {
+			p.ID = pp.env.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: pin}, f.BeginRequest(func() {
 				add(p)
 				deskui.ShowPIN(pp.host, p.Name, pin)
 			}))

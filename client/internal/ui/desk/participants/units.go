@@ -3,11 +3,14 @@ package participants
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/desk/deskui"
+	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -19,9 +22,9 @@ import (
 )
 
 // memberUpdateBanner offers to make the meeting's members those of its body. It returns nil if they already are.
-func (pp *Pages) memberUpdateBanner() fyne.CanvasObject {
-	updates := pp.meeting.View.MemberUpdates
-	if len(updates) == 0 || !pp.meeting.View.CanEdit {
+func (pp *Pages) memberUpdateBanner(m listModel) fyne.CanvasObject {
+	updates := m.memberUpdates
+	if len(updates) == 0 || !m.canEdit {
 		return nil
 	}
 
@@ -48,20 +51,33 @@ func (pp *Pages) memberUpdateBanner() fyne.CanvasObject {
 	)
 }
 
+type invitedUnits struct {
+	rows    []desk.InvitedUnitRow
+	notices meetingedit.Notices
+}
+
 // OpenInvitedUnits lists the invited units with the people whom they have named.
 func (pp *Pages) OpenInvitedUnits() {
-	pp.host.PushPanel(func() (any, bool) {
-		return []any{pp.meeting.View.UnitRows, pp.meeting.NoticesModel()}, pp.meeting.View.CanEdit
-	}, func() fyne.CanvasObject {
-		invite := widget.NewButton(i18n.T("units.invite"), widget.ButtonFilled, nil).WithIcon(icons.Plus)
-		invite.OnTapped = func() { pp.showUnitsToInvite(invite) }
-		return pane.WideLayout(i18n.T("units.invited_units"), pp.host.Back, pane.FooterWithNotices(nil, pp.meeting.Notices()...),
-			widget.NewText(i18n.T("units.invite_help"), widget.StyleSecondary), widget.NewWrappingRow(0, invite), pp.invitedUnitTable())
+	var m invitedUnits
+	pp.host.Push(&pane.Page{
+		IsPanel: true,
+		Load: func() (any, bool) {
+			m = invitedUnits{rows: pp.meeting.View.UnitRows, notices: pp.meeting.Notices()}
+			return m, pp.meeting.View.CanEdit
+		},
+		Build: func() fyne.CanvasObject { return pp.buildInvitedUnits(m) },
 	})
 }
 
+func (pp *Pages) buildInvitedUnits(m invitedUnits) fyne.CanvasObject {
+	invite := widget.NewButton(i18n.T("units.invite"), widget.ButtonFilled, nil).WithIcon(icons.Plus)
+	invite.OnTapped = func() { pp.showUnitsToInvite(invite) }
+	return pane.WideLayout(i18n.T("units.invited_units"), pp.host.Back, pane.FooterWithNotices(nil, pp.meeting.BuildNotices(m.notices)...),
+		widget.NewText(i18n.T("units.invite_help"), widget.StyleSecondary), widget.NewWrappingRow(0, invite), pp.invitedUnitTable(m.rows))
+}
+
 func (pp *Pages) showUnitsToInvite(anchor fyne.CanvasObject) {
-	structure := pp.services.RoomAdmin.Org().Room.Org
+	structure := pp.env.RoomAdmin.Org().Room.Org
 	units := slices.DeleteFunc(deskui.ActiveUnits(structure, ""), func(id org.UnitID) bool {
 		return pp.meeting.View.InvitedUnits[id].Name != ""
 	})
@@ -81,12 +97,12 @@ func (pp *Pages) showUnitsToInvite(anchor fyne.CanvasObject) {
 	menu.ShowBelow(anchor)
 }
 
-func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
-	room := pp.services.RoomAdmin.Org().Room
+func (pp *Pages) invitedUnitTable(units []desk.InvitedUnitRow) fyne.CanvasObject {
+	room := pp.env.RoomAdmin.Org().Room
 	invited := pp.meeting.View.InvitedUnits
 
 	var rows []table.Row
-	for _, u := range pp.meeting.View.UnitRows {
+	for _, u := range units {
 		id := u.ID
 		named := table.Cell{Text: i18n.Join(", ", u.AttendeeNames...)}
 		if u.IsUnreachable() {
@@ -108,7 +124,7 @@ func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
 
 	t.OnActivated = func(id string) {
 		unit := org.UnitID(id)
-		day := meeting.Description{Starts: pp.meeting.View.Form.Starts}.Day(pp.host.Now())
+		day := meeting.Description{Starts: pp.meeting.View.Form.Starts}.Day(time.Now())
 		belongs := func(person meeting.PersonID) bool { return room.Org.BelongsTo(person, unit, day) }
 		deskui.PickPeople(pp.host, i18n.T("units.name_attendees"), room, belongs, invited[unit].Attendees, func(people []meeting.PersonID) {
 			pp.meeting.ShowCommandResult(pp.meeting.Submit(meeting.NameAttendees{Unit: unit, People: people}))

@@ -22,10 +22,10 @@ type clockDoubt struct {
 }
 
 // AddClockPrompt registers a prompt that warns secretaries and administrators while the room's time is in doubt.
-func (a *Area) AddClockPrompt() {
+func AddClockPrompt(env shell.Env) {
 	var showTimes func() // keeps the times running without rebuilding the panel
-	shell.AddPrompt(a.Shell, func() clockDoubt {
-		alert, mayAnswer := a.Agenda.ClockAlert()
+	shell.AddPrompt(env.Shell, func() clockDoubt {
+		alert, mayAnswer := env.Agenda.ClockAlert()
 		if !alert.Problem.IsDoubt() {
 			return clockDoubt{}
 		}
@@ -37,18 +37,18 @@ func (a *Area) AddClockPrompt() {
 	}, func(d clockDoubt, postpone func()) fyne.CanvasObject {
 		times := widget.NewText(display.ClockTimes(d.ClockAlert, clock.Now()), widget.StyleBody)
 		showTimes = func() { times.SetText(display.ClockTimes(d.ClockAlert, clock.Now())) }
-		return a.buildClockPanel(d, times, postpone)
+		return buildClockPanel(env, d, times, postpone)
 	})
 }
 
-func (a *Area) buildClockPanel(d clockDoubt, times fyne.CanvasObject, postpone func()) fyne.CanvasObject {
+func buildClockPanel(env shell.Env, d clockDoubt, times fyne.CanvasObject, postpone func()) fyne.CanvasObject {
 	title := display.ClockTitle(d.Problem)
 	help := display.ClockHelp(d.Problem)
 
 	var buttons []fyne.CanvasObject
 	if d.mayAnswer {
-		buttons = display.ClockButtons(d.ClockAlert, a.Shell.Confirm, func(call protocol.Call) {
-			a.Shell.Host.Send(call, a.Shell.ShowCommandResult)
+		buttons = display.ClockButtons(d.ClockAlert, env.Shell.Confirm, func(call protocol.Call) {
+			env.Shell.Host.Send(call, env.Shell.ShowCommandResult)
 		})
 	} else {
 		help = i18n.Join(" ", help, i18n.T("clock.ask_administrator"))

@@ -6,9 +6,11 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/text"
 )
 
@@ -22,7 +24,7 @@ type destination struct {
 
 // findDestinations returns the places that a phrase names, or else the sections of the administration, or else the issued
 // documents with that number. The scan of a signed paper has its number only in handwriting, which no text search finds.
-func (a *Area) findDestinations(phrase string) (out []destination) {
+func findDestinations(env shell.Env, phrase string) (out []destination) {
 	const maxDocuments = 8
 	goTo := func(icon icons.Name, labelKey, subtitle string, open func()) {
 		out = append(out, destination{
@@ -33,25 +35,27 @@ func (a *Area) findDestinations(phrase string) (out []destination) {
 			meetingID: "",
 		})
 	}
-	for _, p := range a.Shell.FindPlaces(phrase) {
-		goTo(p.Icon, p.LabelKey, "", func() { a.Shell.OpenPlace(p.ID) })
+	for _, p := range env.Shell.FindPlaces(phrase) {
+		goTo(p.Icon, p.LabelKey, "", func() { env.Shell.OpenPlace(p.ID) })
 	}
 
 	if len(out) > 0 {
 		return out
 	}
 
-	for _, s := range a.Shell.FindSections(a.Agenda.Meetings(), phrase) {
-		goTo(icons.Settings, s.LabelKey, i18n.T("admin.title"), func() { a.OpenAdministration(s.ID) })
+	for _, s := range env.Shell.FindSections(env.Agenda.Meetings(), phrase) {
+		goTo(icons.Settings, s.LabelKey, i18n.T("admin.title"), func() { env.Shell.Go(route.Administration{Section: s.ID}) })
 	}
 
-	for _, e := range a.Official.Issued() {
+	for _, e := range env.Official.Issued() {
 		if len(out) < maxDocuments && hasNumber(e.Number, phrase) {
 			out = append(out, destination{
-				icon:      icons.FileText,
-				title:     i18n.JoinWithDots(e.Number, display.OfficialName(e.Row)),
-				subtitle:  e.MeetingTitle,
-				open:      func() { a.OpenOfficial(e.Meeting, e.Ref, 0, e.IsExternal) },
+				icon:     icons.FileText,
+				title:    i18n.JoinWithDots(e.Number, display.OfficialName(e.Row)),
+				subtitle: e.MeetingTitle,
+				open: func() {
+					env.Shell.Go(route.ListedOfficialDocument{Meeting: e.Meeting, Ref: e.Ref, Page: 0, IsExternal: e.IsExternal})
+				},
 				meetingID: e.Meeting,
 			})
 		}

@@ -9,11 +9,13 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/home/inbox"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/meeting/cover"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
@@ -25,10 +27,15 @@ const maxInboxRows, maxStartedRows, maxScheduleRows = 4, 2, 4
 
 // Page is the home screen: the next meeting, the inbox, the documents being read and the coming meetings.
 type Page struct {
-	shell.LiveView
-	*Area
+	pane.LiveView
+	searchable
 	data   homeModel
 	scroll *widget.Scroll
+}
+
+// NewPage returns the home screen.
+func NewPage(env shell.Env) *Page {
+	return &Page{searchable: searchable{env}, scroll: pane.NewScroll()}
 }
 
 type homeModel struct {
@@ -42,15 +49,15 @@ type homeModel struct {
 	HasWaitingBar bool
 }
 
-// Model implements shell.View.
+// Model implements pane.View.
 func (v *Page) Model() any {
 	meetings := v.Agenda.Meetings()
 	reading := v.Agenda.ReadingList()
 	v.data = homeModel{
 		Office:        v.Shell.RoomName(),
 		Meetings:      meetings,
-		Inbox:         v.Inbox(meetings),
-		Next:          v.loadNextMeeting(meetings.Next(), reading.PriorityDocuments),
+		Inbox:         Inbox(v.Env, meetings),
+		Next:          loadNextMeeting(v.Env, meetings.Next(), reading.PriorityDocuments),
 		HasWaitingBar: v.Shell.HasFooter(),
 	}
 
@@ -63,7 +70,7 @@ func (v *Page) Model() any {
 	return v.data
 }
 
-// Title implements shell.View.
+// Title implements pane.View.
 func (v *Page) Title() string { return i18n.T("place.home") }
 
 // TypedRune starts a search with the typed character.
@@ -77,13 +84,13 @@ func (v *Page) TypedRune(r rune) {
 	}
 }
 
-// Draw implements shell.View.
+// Draw implements pane.View.
 func (v *Page) Draw() fyne.CanvasObject {
 	column := widget.Column(theme.Gap)
 	if v.data.Next.ID != "" {
 		column.Add(v.buildNextMeeting())
 	} else {
-		empty := v.emptyState(v.data.Meetings, v.deskButton(v.data.Meetings))
+		empty := emptyState(v.Env, v.data.Meetings, deskButton(v.Env, v.data.Meetings))
 		column.Add(widget.NewPanel(empty))
 	}
 
@@ -158,9 +165,10 @@ func (v *Page) buildInbox() []fyne.CanvasObject {
 		return nil
 	}
 
-	rows := v.inboxCards(all[:min(len(all), maxInboxRows)], v.data.Meetings.Today)
+	rows := inboxCards(v.Env, all[:min(len(all), maxInboxRows)], v.data.Meetings.Today)
 	if len(all) > maxInboxRows {
-		rows = append(rows, widget.NewCard(widget.CardData{Title: i18n.T("inbox.all", len(all)), ShowChevron: true}, v.openInbox))
+		data := widget.CardData{Title: i18n.T("inbox.all", len(all)), ShowChevron: true}
+		rows = append(rows, widget.NewCard(data, func() { openInbox(v.Env) }))
 	}
 
 	return section(i18n.T("inbox.title"), rows...)
@@ -175,13 +183,14 @@ func (v *Page) buildStarted() []fyne.CanvasObject {
 			Subtitle:    i18n.T("home.page", d.LastReadPage, d.PageCount),
 			ShowChevron: true,
 			ClampsTitle: true,
-			Leading:     v.NewCover(e.MeetingID, d, fyne.NewSize(44, 60), nil),
+			Leading:     cover.CacheOf(v.Env).New(e.MeetingID, d, fyne.NewSize(44, 60), nil),
 		}
 		if e.NotedPages > 0 {
 			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.N("home.noted_pages", e.NotedPages))
 		}
 
-		rows = append(rows, widget.NewCard(data, func() { v.OpenDocument(e.MeetingID, d.Item, d.ID) }))
+		open := func() { v.Shell.Go(route.DocumentInAgenda{Meeting: e.MeetingID, Item: d.Item, Document: d.ID}) }
+		rows = append(rows, widget.NewCard(data, open))
 	}
 
 	return section(i18n.T("home.reading"), rows...)
@@ -207,10 +216,10 @@ func (v *Page) buildSchedule() []fyne.CanvasObject {
 			ClampsTitle: true,
 			ChipsBelow:  true,
 			Subtitle:    display.JoinWithDots(when, m.Place),
-			Chips:       v.stateChips(m),
+			Chips:       stateChips(v.Env, m),
 		}
 
-		rows = append(rows, widget.NewCard(data, func() { v.openMeeting(m) }))
+		rows = append(rows, widget.NewCard(data, func() { openMeeting(v.Env, m) }))
 	}
 
 	if len(rows) == 0 && v.data.Next.ID != "" && !v.Shell.IsCompact() {

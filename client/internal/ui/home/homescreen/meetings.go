@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/home/meetinglist"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -32,119 +33,129 @@ const (
 )
 
 // OpenMeetings shows the list and the calendar of the user's meetings.
-func (a *Area) OpenMeetings() {
-	open := func(id string) { a.openMeeting(a.findMeeting(id)) }
-	a.Shell.Push(&meetingsPage{
-		Area:     a,
-		maxPast:  pastMeetingsPageSize,
-		scroll:   pane.NewScroll(),
-		register: a.Shell.NewRegister(i18n.T("meetings.title"), open),
-		calendar: meetinglist.Calendar{OnOpen: open, OnChange: a.Shell.Redraw},
+func OpenMeetings(env shell.Env) {
+	open := func(id string) { openMeeting(env, findMeeting(env, id)) }
+	env.Shell.Push(&meetingsPage{
+		searchable: searchable{env},
+		model:      meetingsModel{maxPast: pastMeetingsPageSize},
+		scroll:     pane.NewScroll(),
+		register:   env.Shell.NewRegister(i18n.T("meetings.title"), open),
+		calendar:   meetinglist.Calendar{OnOpen: open, OnChange: env.Shell.Redraw},
 	})
 }
 
 type meetingsPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	searchable
+	model    meetingsModel
+	calendar meetinglist.Calendar
+	register *table.Register
+	scroll   *widget.Scroll
+}
+
+type meetingsModel struct {
 	view         agenda.MeetingsView
 	submissions  []desk.SubmissionDueRow
 	canTakeOver  bool
 	tab, maxPast int
 	filter       reader.MeetingFilter // of the past meetings
-	calendar     meetinglist.Calendar
-	register     *table.Register
-	scroll       *widget.Scroll
 }
 
 func (v *meetingsPage) Title() string { return i18n.T("meetings.title") }
 
 func (v *meetingsPage) Model() any {
-	v.view = v.Agenda.Meetings()
-	v.submissions = v.requestedSubmissions()
-	v.canTakeOver = len(v.Admin.TakeoverCandidates()) > 0
-	if v.tab == submissionsTab && len(v.submissions) == 0 {
-		v.tab = listTab
+	v.model.view = v.Agenda.Meetings()
+	v.model.submissions = requestedSubmissions(v.Env)
+	v.model.canTakeOver = len(v.MeetingAdmin.TakeoverCandidates()) > 0
+	if v.model.tab == submissionsTab && len(v.model.submissions) == 0 {
+		v.model.tab = listTab
 	}
-	return []any{v.view, v.submissions, v.canTakeOver}
+	return v.model
 }
 
 func (v *meetingsPage) Draw() fyne.CanvasObject {
 	h := widget.PageHeader{
 		Title:       v.Title(),
-		SelectedTab: v.tab,
+		SelectedTab: v.model.tab,
 		Tabs:        []string{i18n.T("schedule.list"), i18n.T("schedule.week"), i18n.T("schedule.month")},
 		OnTab: func(i int) {
-			v.tab = i
+			v.model.tab = i
 			v.scroll.ScrollToTop()
 			v.Shell.Redraw()
 		},
 	}
-	if len(v.submissions) > 0 {
+	if len(v.model.submissions) > 0 {
 		h.Tabs = append(h.Tabs, i18n.T("submission.title"))
 	}
 
-	if desk := v.deskButton(v.view); desk != nil {
-		earlier := widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonTinted, func() { v.OpenNewMeeting(true) })
+	if desk := deskButton(v.Env, v.model.view); desk != nil {
+		earlier := widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonTinted, func() { v.Shell.Go(route.NewMeeting{IsCopy: true}) })
 		h.Actions = append(h.Actions, earlier, desk)
-		if v.canTakeOver {
-			h.Menu = []widget.MenuItem{{Icon: icons.UserCheck, Label: i18n.T("takeover.title"), Run: v.openTakeover}}
+		if v.model.canTakeOver {
+			h.Menu = []widget.MenuItem{{Icon: icons.UserCheck, Label: i18n.T("takeover.title"), Run: func() { openTakeover(v.Env) }}}
 		}
 	}
 
-	if all := slices.Concat(v.view.Running, v.view.Upcoming, v.view.Past); v.tab == listTab && len(all) > 0 && v.Shell.ShowsTables() {
+	all := slices.Concat(v.model.view.Running, v.model.view.Upcoming, v.model.view.Past)
+	if v.model.tab == listTab && len(all) > 0 && v.Shell.ShowsTables() {
 		v.register.Set(meetinglist.Table(all))
-		return v.Shell.TablePage(h, v.view.Status, v.register)
+		return v.Shell.TablePage(h, v.model.view.Status, v.register)
 	}
 
-	if v.tab != listTab && v.tab != submissionsTab && v.Shell.ShowsTables() { // the calendar uses the whole width
+	if v.model.tab != listTab && v.model.tab != submissionsTab && v.Shell.ShowsTables() { // the calendar uses the whole width
 		content := widget.Column(theme.Gap, v.buildTab()...)
 		pane.SetScrollContent(v.scroll, widget.WithPadding(20, 12, content))
-		return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), v.Shell.WithStatus(v.scroll, v.view.Status), nil)
+		return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), v.Shell.WithStatus(v.scroll, v.model.view.Status), nil)
 	}
 
-	return v.Shell.ListPage(h, v.view.Status, v.scroll, v.buildTab()...)
+	return v.Shell.ListPage(h, v.model.view.Status, v.scroll, v.buildTab()...)
 }
 
 func (v *meetingsPage) buildTab() []fyne.CanvasObject {
-	all := slices.Concat(v.view.Running, v.view.Upcoming, v.view.Past)
+	all := slices.Concat(v.model.view.Running, v.model.view.Upcoming, v.model.view.Past)
 	switch {
-	case v.tab == submissionsTab:
-		return v.submissionCards(v.submissions)
-	case v.tab != listTab:
-		return v.calendar.Build(all, v.view.Today, v.tab == weekTab)
+	case v.model.tab == submissionsTab:
+		return submissionCards(v.Env, v.model.submissions)
+	case v.model.tab != listTab:
+		return v.calendar.Build(all, v.model.view.Today, v.model.tab == weekTab)
 	case len(all) == 0:
-		return []fyne.CanvasObject{v.emptyState(v.view, nil)}
+		return []fyne.CanvasObject{emptyState(v.Env, v.model.view, nil)}
 	}
 
-	return slices.Concat(v.meetingCards(v.view.Running...), section(i18n.T("meetings.coming"), v.meetingCards(v.view.Upcoming...)...),
-		section(i18n.T("meetings.past"), v.buildPast()...))
+	return slices.Concat(
+		meetingCards(v.Env, v.model.view.Running...),
+		section(i18n.T("meetings.coming"), meetingCards(v.Env, v.model.view.Upcoming...)...),
+		section(i18n.T("meetings.past"), v.buildPast()...),
+	)
 }
 
 // buildPast lists the past meetings, latest first. A long list has filters, and is grouped by month.
 func (v *meetingsPage) buildPast() []fyne.CanvasObject {
-	if len(v.view.Past) <= maxMeetingsWithoutFilters {
-		return v.meetingCards(v.view.Past...)
+	if len(v.model.view.Past) <= maxMeetingsWithoutFilters {
+		return meetingCards(v.Env, v.model.view.Past...)
 	}
 
-	out := filterChoices(v.view.Past, v.filter, func(f reader.MeetingFilter) {
-		v.filter = f
-		v.maxPast = pastMeetingsPageSize
+	out := filterChoices(v.model.view.Past, v.model.filter, func(f reader.MeetingFilter) {
+		v.model.filter = f
+		v.model.maxPast = pastMeetingsPageSize
 		v.Shell.Redraw()
 	})
 
-	rows := slices.DeleteFunc(slices.Clone(v.view.Past), func(m agenda.MeetingRow) bool { return !v.filter.Matches(m.Kind, m.Starts) })
-	for i, m := range rows[:min(len(rows), v.maxPast)] {
+	rows := slices.DeleteFunc(slices.Clone(v.model.view.Past), func(m agenda.MeetingRow) bool {
+		return !v.model.filter.Matches(m.Kind, m.Starts)
+	})
+	for i, m := range rows[:min(len(rows), v.model.maxPast)] {
 		if month := monthLabel(m.Starts); i == 0 || month != monthLabel(rows[i-1].Starts) {
 			out = append(out, widget.NewText(month, widget.StyleSecondary))
 		}
-		out = append(out, v.meetingCards(m)...)
+		out = append(out, meetingCards(v.Env, m)...)
 	}
 
 	if len(rows) == 0 {
 		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleSecondary))
-	} else if len(rows) > v.maxPast {
+	} else if len(rows) > v.model.maxPast {
 		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {
-			v.maxPast += pastMeetingsPageSize
+			v.model.maxPast += pastMeetingsPageSize
 			v.Shell.Redraw()
 		})))
 	}
@@ -153,15 +164,16 @@ func (v *meetingsPage) buildPast() []fyne.CanvasObject {
 }
 
 // deskButton returns a secretary's button for a new meeting, or nil.
-func (a *Area) deskButton(v agenda.MeetingsView) *widget.Button {
-	if !v.CanDraft() || a.OpenNewMeeting == nil {
+func deskButton(env shell.Env, v agenda.MeetingsView) *widget.Button {
+	if !v.CanDraft() {
 		return nil
 	}
-	return widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, func() { a.OpenNewMeeting(false) }).WithIcon(icons.Plus)
+	create := func() { env.Shell.Go(route.NewMeeting{}) }
+	return widget.NewButton(i18n.T("desk.new_meeting"), widget.ButtonFilled, create).WithIcon(icons.Plus)
 }
 
 // emptyState says why no meeting is shown. It offers firstStep, which may be nil, only once the list has loaded.
-func (a *Area) emptyState(v agenda.MeetingsView, firstStep *widget.Button) fyne.CanvasObject {
+func emptyState(env shell.Env, v agenda.MeetingsView, firstStep *widget.Button) fyne.CanvasObject {
 	switch {
 	case v.Loaded && len(v.Past) > 0:
 		return widget.EmptyState(icons.Calendar, i18n.T("home.no_meeting"), "", firstStep)
@@ -176,12 +188,12 @@ func (a *Area) emptyState(v agenda.MeetingsView, firstStep *widget.Button) fyne.
 	return widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)
 }
 
-func (a *Area) meetingCards(rows ...agenda.MeetingRow) (out []fyne.CanvasObject) {
+func meetingCards(env shell.Env, rows ...agenda.MeetingRow) (out []fyne.CanvasObject) {
 	for _, m := range rows {
 		data := widget.CardData{
 			Badge:       widget.Badge{Icon: icons.Calendar},
 			Title:       m.Title,
-			Chips:       a.stateChips(m),
+			Chips:       stateChips(env, m),
 			ShowChevron: true,
 			Subtitle:    display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place),
 		}
@@ -202,14 +214,14 @@ func (a *Area) meetingCards(rows ...agenda.MeetingRow) (out []fyne.CanvasObject)
 			data.Chips = append(data.Chips, buildInvitationReplyChips(m.Invitation)...)
 		}
 
-		out = append(out, widget.NewCard(data, func() { a.openMeeting(m) }))
+		out = append(out, widget.NewCard(data, func() { openMeeting(env, m) }))
 	}
 
 	return out
 }
 
 // stateChips returns what is unusual about a meeting, its phase first.
-func (a *Area) stateChips(m agenda.MeetingRow) (out []*widget.Chip) {
+func stateChips(env shell.Env, m agenda.MeetingRow) (out []*widget.Chip) {
 	switch {
 	case m.Phase == meeting.Open:
 		out = append(out, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipPositive))
@@ -217,7 +229,7 @@ func (a *Area) stateChips(m agenda.MeetingRow) (out []*widget.Chip) {
 		out = append(out, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNeutral))
 	}
 
-	if a.openingMeetingID == m.ID { // another room may be slow to answer
+	if shell.State[openingMeeting](env.Shell).id == m.ID { // another room may be slow to answer
 		out = append(out, widget.NewChip(i18n.T("join.connecting"), widget.ChipAccent))
 	}
 
@@ -225,8 +237,8 @@ func (a *Area) stateChips(m agenda.MeetingRow) (out []*widget.Chip) {
 }
 
 // findMeeting returns the row of a meeting in any room. A meeting that is no longer listed has only its ID.
-func (a *Area) findMeeting(id string) agenda.MeetingRow {
-	v := a.Agenda.Meetings()
+func findMeeting(env shell.Env, id string) agenda.MeetingRow {
+	v := env.Agenda.Meetings()
 	for _, m := range slices.Concat(v.Running, v.Upcoming, v.Past) {
 		if m.ID == id {
 			return m
@@ -235,12 +247,12 @@ func (a *Area) findMeeting(id string) agenda.MeetingRow {
 	return agenda.MeetingRow{ID: id}
 }
 
-func (a *Area) openMeeting(m agenda.MeetingRow) {
+func openMeeting(env shell.Env, m agenda.MeetingRow) {
 	if m.IsInCurrentRoom() {
-		a.OpenAgenda(m.ID)
+		env.Shell.Go(route.Meeting{ID: m.ID})
 		return
 	}
-	a.openInOtherRoom(m)
+	openInOtherRoom(env, m)
 }
 
 // monthLabel returns the month heading for a planned start time.

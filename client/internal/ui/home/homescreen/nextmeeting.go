@@ -8,11 +8,14 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/meeting/cover"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
@@ -30,9 +33,9 @@ type nextMeeting struct {
 
 // loadNextMeeting takes the covers from the current item, then one from each item with priority documents,
 // then in the agenda's order. A restricted item has covers only while it is current, because guests may see the screen.
-func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingListEntry) nextMeeting {
+func loadNextMeeting(env shell.Env, row agenda.MeetingRow, priority []agenda.ReadingListEntry) nextMeeting {
 	out := nextMeeting{MeetingRow: row}
-	m := a.Agenda.Meeting(row.ID)
+	m := env.Agenda.Meeting(row.ID)
 	if row.ID == "" || !row.IsInCurrentRoom() || !m.Exists {
 		return out
 	}
@@ -112,7 +115,7 @@ func (v *Page) buildNextMeeting() fyne.CanvasObject {
 		label = i18n.T("home.enter")
 	}
 
-	button := widget.NewButton(label, widget.ButtonFilled, func() { v.openMeeting(m.MeetingRow) }).WithHeight(widget.ButtonHeightLarge)
+	button := widget.NewButton(label, widget.ButtonFilled, func() { openMeeting(v.Env, m.MeetingRow) }).WithHeight(widget.ButtonHeightLarge)
 	style := widget.StyleHeading
 	coverSize := fyne.NewSize(122, 172)
 
@@ -145,7 +148,8 @@ func (v *Page) buildNextMeeting() fyne.CanvasObject {
 
 	covers := widget.NewWrappingRow(theme.Gap)
 	for _, d := range m.Covers {
-		covers.Add(v.NewCover(m.ID, d, coverSize, func() { v.OpenDocument(m.ID, d.Item, d.ID) }))
+		open := func() { v.Shell.Go(route.DocumentInAgenda{Meeting: m.ID, Item: d.Item, Document: d.ID}) }
+		covers.Add(cover.CacheOf(v.Env).New(m.ID, d, coverSize, open))
 	}
 
 	return widget.NewPanel(pane.WithSideColumn(content, covers, 300, float32(len(m.Covers))*(coverSize.Width+theme.Gap)-theme.Gap))
@@ -155,7 +159,7 @@ func (v *Page) buildNextMeeting() fyne.CanvasObject {
 func (v *Page) buildNextMeetingState() fyne.CanvasObject {
 	m := v.data.Next
 	line := widget.NewWrappingRow(8)
-	chips := v.stateChips(m.MeetingRow)
+	chips := stateChips(v.Env, m.MeetingRow)
 	switch {
 	case !agenda.IsSittingInProgress(m.Phase):
 		when := formatStart(m.Starts, v.data.Meetings.Today)

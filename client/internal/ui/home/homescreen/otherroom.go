@@ -6,28 +6,32 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
+// openingMeeting is the meeting that the window is opening in another room. Its id is "" at other times.
+type openingMeeting struct{ id string }
+
 // openInOtherRoom switches to the room that a meeting belongs to and opens the meeting. The effect is that of scanning
 // the meeting's QR code.
-func (a *Area) openInOtherRoom(m agenda.MeetingRow) {
-	if a.openingMeetingID != "" {
+func openInOtherRoom(env shell.Env, m agenda.MeetingRow) {
+	opening := shell.State[openingMeeting](env.Shell)
+	if opening.id != "" {
 		return
 	}
 
-	before := a.Shell.Options.QRCodeTarget
-	a.openingMeetingID = m.ID
-	a.Shell.Options.QRCodeTarget = shell.QRCodeTarget{MeetingID: m.ID, OpenEvenIfEnded: true}
-	a.Shell.Redraw()
+	before := env.Shell.Options.QRCodeTarget
+	opening.id = m.ID
+	env.Shell.Options.QRCodeTarget = shell.QRCodeTarget{MeetingID: m.ID, OpenEvenIfEnded: true}
+	env.Shell.Redraw()
 
-	a.Device.SwitchRoom(m.OtherRoom, m.ID, func(err error) {
+	env.Device.SwitchRoom(m.OtherRoom, m.ID, func(err error) {
 		mainthread.DoAfterTap(func() {
-			a.openingMeetingID = ""
+			opening.id = ""
 			if err != nil {
-				a.Shell.Options.QRCodeTarget = before
-				a.Shell.Redraw()
-				a.Shell.ShowCommandResult(err)
+				env.Shell.Options.QRCodeTarget = before
+				env.Shell.Redraw()
+				env.Shell.ShowCommandResult(err)
 				return
 			}
-			a.Shell.ResetToFirstView() // the stack belongs to the previous room
+			env.Shell.ResetToFirstView() // the stack belongs to the previous room
 		})
 	})
 }

@@ -5,7 +5,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/home/inbox"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -15,11 +14,11 @@ import (
 )
 
 // AddRestorePrompt registers a prompt that asks administrators what to do with the e-mails that wait after a restore.
-func (a *Area) AddRestorePrompt() {
-	shell.AddPrompt(a.Shell, a.Agenda.HeldMail, func(held protocol.HeldMail, postpone func()) fyne.CanvasObject {
+func AddRestorePrompt(env shell.Env) {
+	shell.AddPrompt(env.Shell, env.Agenda.HeldMail, func(held protocol.HeldMail, postpone func()) fyne.CanvasObject {
 		answer := func(send bool) func() {
 			return func() {
-				a.Shell.Host.Send(protocol.ReleaseMail.With(protocol.MailRelease{Send: send}).Call, a.Shell.ShowCommandResult)
+				env.Shell.Host.Send(protocol.ReleaseMail.With(protocol.MailRelease{Send: send}).Call, env.Shell.ShowCommandResult)
 			}
 		}
 
@@ -37,8 +36,8 @@ func (a *Area) AddRestorePrompt() {
 }
 
 // showRestoreReport opens a dialog that lists the changes to resend after a restore, and those already resent.
-func showRestoreReport(a *Area, _ inbox.Row) {
-	status := a.Agenda.Meetings().Status
+func showRestoreReport(env shell.Env) {
+	status := env.Agenda.Meetings().Status
 	var text []string
 	if !status.RestoredTo.IsZero() {
 		restoredTo := datefmt.TimeAndDate(status.RestoredTo.Local())
@@ -54,10 +53,10 @@ func showRestoreReport(a *Area, _ inbox.Row) {
 		text = append(text, i18n.N("restored.more", status.MoreLostCount))
 	}
 
-	a.Shell.Confirm(widget.Confirmation{
+	env.Shell.Confirm(widget.Confirmation{
 		Title:    i18n.T("restored.server"),
 		HelpText: i18n.Join("\n", text...),
 		YesLabel: i18n.T("restored.understood"),
 		NoLabel:  i18n.T("alone.later"),
-	}, a.Agenda.DismissRestoreReport)
+	}, env.Agenda.DismissRestoreReport)
 }

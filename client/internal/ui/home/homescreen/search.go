@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/tasks"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -20,6 +21,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/office/taskscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -35,31 +37,40 @@ const (
 	maxFilterChoices = 4
 )
 
-// StartSearch implements shell.SearchShortcutHandler for the screens of this package.
-func (a *Area) StartSearch() { a.Shell.OpenPlace(shell.PlaceSearch) }
+// searchable is embedded, in place of shell.Env, by the pages on which Ctrl+F opens the search.
+type searchable struct{ shell.Env }
+
+// StartSearch implements shell.SearchShortcutHandler.
+func (s searchable) StartSearch() { s.Shell.OpenPlace(shell.PlaceSearch) }
 
 // OpenSearch shows the search page with the focus in its field.
-func (a *Area) OpenSearch() {
-	f := &searchPage{Area: a, scroll: pane.NewScroll()}
-	f.filter = f.snapshot().Filter
-	f.buildQueryField(f.resultsView.Phrase)
-	a.Shell.Push(f)
+func OpenSearch(env shell.Env) {
+	f := &searchPage{Env: env, scroll: pane.NewScroll()}
+	f.model.filter = f.snapshot().Filter
+	f.buildQueryField(f.model.results.Phrase)
+	env.Shell.Push(f)
 	f.StartSearch()
 }
 
 // searchPage searches everything that the user may read, by text, year, kind and unit. It matches tasks itself; the other
-// results come from the SearchService.
+// results come from reader.Service.
 type searchPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	queryField    *input.TextField
 	debounceTimer *time.Timer
+	destinations  []destination
+	model         searchModel
+	scroll        *widget.Scroll
+}
+
+type searchModel struct {
 	filter        reader.MeetingFilter
-	resultsView   reader.MeetingSearchView
+	results       reader.MeetingSearchView
 	tasks         []tasks.TaskRow
 	showsAllTasks bool
-	destinations  []destination
-	scroll        *widget.Scroll
+	// destinationTitles stands for searchPage.destinations, whose functions cannot be compared.
+	destinationTitles []string
 }
 
 func (f *searchPage) Title() string { return i18n.T("common.search") }
@@ -73,34 +84,34 @@ func (f *searchPage) TypedRune(r rune) {
 
 func (f *searchPage) Close() {
 	f.stopDebounceTimer()
-	_ = f.Search.FindMeetings(reader.MeetingFilter{}, "") // ending a search cannot fail
+	_ = f.Reader.FindMeetings(reader.MeetingFilter{}, "") // ending a search cannot fail
 }
 
 func (f *searchPage) Model() any {
-	f.tasks = nil
-	if f.snapshot().Phrase != "" && f.filter == (reader.MeetingFilter{}) { // the filters select meetings
-		f.tasks = f.Tasks.Board().Find(f.resultsView.Phrase)
+	f.model.tasks = nil
+	if f.snapshot().Phrase != "" && f.model.filter == (reader.MeetingFilter{}) { // the filters select meetings
+		f.model.tasks = f.Tasks.Board().Find(f.model.results.Phrase)
 	}
 
-	f.destinations = f.findDestinations(f.queryField.Text())
-	model := []any{f.resultsView, f.tasks}
+	f.destinations = findDestinations(f.Env, f.queryField.Text())
+	f.model.destinationTitles = nil
 	for _, d := range f.destinations {
-		model = append(model, d.title)
+		f.model.destinationTitles = append(f.model.destinationTitles, d.title)
 	}
 
-	return model
+	return f.model
 }
 
 func (f *searchPage) Draw() fyne.CanvasObject {
-	objects := append([]fyne.CanvasObject{f.queryField}, filterChoices(f.Agenda.Meetings().Past, f.filter, f.setFilter)...)
-	if len(f.Search.OrganizationUnits()) > 1 {
+	objects := append([]fyne.CanvasObject{f.queryField}, filterChoices(f.Agenda.Meetings().Past, f.model.filter, f.setFilter)...)
+	if len(f.Reader.OrganizationUnits()) > 1 {
 		objects = append(objects, f.buildUnitFilterButton())
 	}
 	if len(f.destinations) > 0 {
 		objects = slices.Insert(objects, 1, f.buildDestinations())
 	}
 
-	if f.resultsView.IsActive() {
+	if f.model.results.IsActive() {
 		objects = slices.Concat(objects, f.buildTasks(), f.buildResultList())
 	} else {
 		objects = append(objects, widget.NewText(i18n.T("search_meetings.help"), widget.StyleSecondary))
@@ -111,7 +122,7 @@ func (f *searchPage) Draw() fyne.CanvasObject {
 
 // submit searches. With a mouse, where the search needs no Enter key, it goes to the only destination, if there is one.
 func (f *searchPage) submit(text string) {
-	if found := f.findDestinations(text); len(found) == 1 && theme.HasMouseDensity() {
+	if found := findDestinations(f.Env, text); len(found) == 1 && theme.HasMouseDensity() {
 		found[0].open()
 		return
 	}
@@ -122,16 +133,16 @@ func (f *searchPage) submit(text string) {
 func (f *searchPage) buildTasks() []fyne.CanvasObject {
 	const shownAtFirst = 3
 	var rows []fyne.CanvasObject
-	for i, r := range f.tasks {
-		if i == shownAtFirst && !f.showsAllTasks {
+	for i, r := range f.model.tasks {
+		if i == shownAtFirst && !f.model.showsAllTasks {
 			showAll := func() {
-				f.showsAllTasks = true
+				f.model.showsAllTasks = true
 				f.Shell.Redraw()
 			}
-			rows = append(rows, widget.NewCard(widget.CardData{Title: i18n.T("inbox.all", len(f.tasks))}, showAll))
+			rows = append(rows, widget.NewCard(widget.CardData{Title: i18n.T("inbox.all", len(f.model.tasks))}, showAll))
 			break
 		}
-		rows = append(rows, f.TaskCard(r))
+		rows = append(rows, taskscreen.TaskCard(f.Env, r))
 	}
 
 	if len(rows) == 0 {
@@ -154,8 +165,8 @@ func (f *searchPage) buildQueryField(text string) {
 }
 
 func (f *searchPage) snapshot() reader.MeetingSearchView {
-	f.resultsView = f.Search.MeetingSearchResults()
-	return f.resultsView
+	f.model.results = f.Reader.MeetingSearchResults()
+	return f.model.results
 }
 
 // stopDebounceTimer cancels the pending debounced search.
@@ -170,10 +181,10 @@ func (f *searchPage) stopDebounceTimer() {
 func (f *searchPage) search() {
 	f.stopDebounceTimer()
 	f.snapshot()
-	if f.queryField.Text() == f.resultsView.Phrase && f.filter == f.resultsView.Filter && f.resultsView.ErrorCode == "" {
+	if f.queryField.Text() == f.model.results.Phrase && f.model.filter == f.model.results.Filter && f.model.results.ErrorCode == "" {
 		return
 	}
-	if f.Search.FindMeetings(f.filter, f.queryField.Text()) != nil {
+	if f.Reader.FindMeetings(f.model.filter, f.queryField.Text()) != nil {
 		f.queryField.SetError(i18n.T("search.invalid"))
 	}
 
@@ -182,8 +193,8 @@ func (f *searchPage) search() {
 
 // setFilter changes the filter and repeats the search.
 func (f *searchPage) setFilter(filter reader.MeetingFilter) {
-	f.filter = filter
-	if f.resultsView.IsActive() || filter.Unit != "" {
+	f.model.filter = filter
+	if f.model.results.IsActive() || filter.Unit != "" {
 		f.search()
 	}
 	f.Shell.Redraw()
@@ -237,7 +248,7 @@ func filterChoices(past []agenda.MeetingRow, filter reader.MeetingFilter, set fu
 // buildResultList returns the meetings that match the search. For each meeting, it shows the first few places where
 // the search text was found.
 func (f *searchPage) buildResultList() []fyne.CanvasObject {
-	v := f.resultsView
+	v := f.model.results
 	out := f.statusMessages()
 	for _, m := range v.Meetings {
 		if f.isDestination(m) {
@@ -273,7 +284,7 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 			rows = append(rows, widget.NewWrappingRow(
 				theme.Gap,
 				widget.NewButton(i18n.N("search_meetings.pages", m.Pages), widget.ButtonTinted, func() {
-					f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase)
+					f.Shell.Go(route.SearchResults{Meeting: m.Meeting.ID, Phrase: f.model.results.Phrase})
 				}),
 			))
 		}
@@ -287,7 +298,7 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(
 			i18n.T("search_meetings.more"),
 			widget.ButtonTinted,
-			f.Search.FindMoreMeetings,
+			f.Reader.FindMoreMeetings,
 		)))
 	}
 
@@ -321,23 +332,23 @@ func (f *searchPage) matchCard(m protocol.MeetingMatch) fyne.CanvasObject {
 		data.Title = display.ShelfTitle(m.Meeting.ID != meeting.SharedShelfID)
 	}
 
-	return widget.NewCard(data, func() { f.OpenAgenda(m.Meeting.ID) })
+	return widget.NewCard(data, func() { f.Shell.Go(route.Meeting{ID: m.Meeting.ID}) })
 }
 
 func (f *searchPage) openHit(m protocol.MeetingMatch, hit protocol.MeetingHit) {
 	switch {
 	case hit.Official != "":
-		f.OpenOfficial(m.Meeting.ID, hit.OfficialRef(), hit.Page, m.External)
+		f.Shell.Go(route.ListedOfficialDocument{Meeting: m.Meeting.ID, Ref: hit.OfficialRef(), Page: hit.Page, IsExternal: m.External})
 	case m.IsPoll() && hit.Document == "":
-		f.OpenConsultation(m.Meeting.ID)
+		f.Shell.Go(route.Poll{ID: m.Meeting.ID})
 	default:
-		f.OpenSearchHit(m.Meeting.ID, hit, f.resultsView.Phrase)
+		f.Shell.Go(route.SearchHit{Meeting: m.Meeting.ID, Hit: hit, Phrase: f.model.results.Phrase})
 	}
 }
 
 // statusMessages returns the progress, empty-result and error messages of the search.
 func (f *searchPage) statusMessages() (out []fyne.CanvasObject) {
-	v := f.resultsView
+	v := f.model.results
 	switch {
 	case v.ErrorCode != "":
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.ErrorCode), i18n.T("common.retry"), f.search))
@@ -345,7 +356,7 @@ func (f *searchPage) statusMessages() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewText(i18n.T("search.busy"), widget.StyleSecondary))
 	case len(v.Meetings) == 0 && v.Phrase == "":
 		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleBody))
-	case len(v.Meetings)+len(f.tasks)+len(f.destinations) == 0:
+	case len(v.Meetings)+len(f.model.tasks)+len(f.destinations) == 0:
 		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleBody))
 	}
 
@@ -358,7 +369,7 @@ func (f *searchPage) statusMessages() (out []fyne.CanvasObject) {
 
 // buildUnitFilterButton returns the button that shows the unit filter and opens the unit picker.
 func (f *searchPage) buildUnitFilterButton() fyne.CanvasObject {
-	caption := f.filter.Unit
+	caption := f.model.filter.Unit
 	if caption == "" {
 		caption = i18n.T("search_meetings.any_unit")
 	}
@@ -369,14 +380,14 @@ func (f *searchPage) buildUnitFilterButton() fyne.CanvasObject {
 
 // organizationUnitPicker is the screen for choosing the organizational unit by which meetings are filtered.
 type organizationUnitPicker struct {
-	shell.PanelView
+	pane.PanelView
 	page   *searchPage
 	units  []string
 	scroll *widget.Scroll
 }
 
 func (v *organizationUnitPicker) Model() any {
-	v.units = v.page.Search.OrganizationUnits()
+	v.units = v.page.Reader.OrganizationUnits()
 	return v.units
 }
 
@@ -397,12 +408,12 @@ func (v *organizationUnitPicker) Draw() fyne.CanvasObject {
 
 func (v *organizationUnitPicker) row(caption, unit string) fyne.CanvasObject {
 	mark := widget.Badge{Icon: icons.Users}
-	if v.page.filter.Unit == unit {
+	if v.page.model.filter.Unit == unit {
 		mark = widget.Badge{ShowsCheckMark: true}
 	}
 
 	return widget.NewCard(widget.CardData{Badge: mark, Title: caption, Compact: true}, func() {
-		in := v.page.filter
+		in := v.page.model.filter
 		in.Unit = unit
 		v.page.Shell.Pop()
 		v.page.setFilter(in)

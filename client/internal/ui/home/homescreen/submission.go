@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -21,12 +22,9 @@ import (
 
 // requestedSubmissions returns the agenda items for which the user has been asked to submit documents. The progress of
 // each upload is rounded to fixed steps.
-func (a *Area) requestedSubmissions() []desk.SubmissionDueRow {
-	if a.Shell.Options.PickFiles == nil {
-		return nil
-	}
+func requestedSubmissions(env shell.Env) []desk.SubmissionDueRow {
 
-	all := a.Admin.SubmissionsDue()
+	all := env.MeetingAdmin.SubmissionsDue()
 	for n := range all {
 		for m := range all[n].Uploads {
 			display.RoundUploadProgress(&all[n].Uploads[m])
@@ -36,7 +34,7 @@ func (a *Area) requestedSubmissions() []desk.SubmissionDueRow {
 	return all
 }
 
-func (a *Area) submissionCards(requests []desk.SubmissionDueRow) (out []fyne.CanvasObject) {
+func submissionCards(env shell.Env, requests []desk.SubmissionDueRow) (out []fyne.CanvasObject) {
 	for _, r := range requests {
 		data := widget.CardData{
 			Badge:       widget.Badge{Icon: icons.Upload, ShowsCheckMark: !r.Awaited},
@@ -44,58 +42,61 @@ func (a *Area) submissionCards(requests []desk.SubmissionDueRow) (out []fyne.Can
 			ShowChevron: true,
 			Subtitle:    display.JoinWithDots(r.MeetingTitle, i18n.T("submission.due", display.FormatDueDate(r.Due))),
 		}
-		out = append(out, widget.NewCard(data, func() { a.openSubmission(r.Meeting, r.Item) }))
+		out = append(out, widget.NewCard(data, func() { openSubmission(env, r.Meeting, r.Item) }))
 	}
 
 	return out
 }
 
-func (a *Area) openSubmission(meetingID, item string) {
-	a.Shell.Push(&submissionPage{Area: a, meetingID: meetingID, item: item, scroll: pane.NewScroll()})
+func openSubmission(env shell.Env, meetingID, item string) {
+	env.Shell.Push(&submissionPage{searchable: searchable{env}, meetingID: meetingID, item: item, scroll: pane.NewScroll()})
 }
 
 // submissionPage shows one request to submit documents.
 type submissionPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	searchable
 	meetingID, item string
-	request         desk.SubmissionDueRow // zero once the request has ended
-	status          agenda.Status
+	model           submissionModel
 	scroll          *widget.Scroll
+}
+
+type submissionModel struct {
+	request desk.SubmissionDueRow // zero once the request has ended
+	status  agenda.Status
 }
 
 func (v *submissionPage) Title() string { return i18n.T("submission.title") }
 
 func (v *submissionPage) Model() any {
-	v.request = desk.SubmissionDueRow{}
-	v.status = v.Agenda.Meetings().Status
-	for _, r := range v.requestedSubmissions() {
+	v.model = submissionModel{status: v.Agenda.Meetings().Status}
+	for _, r := range requestedSubmissions(v.Env) {
 		if r.Meeting == v.meetingID && r.Item == v.item {
-			v.request = r
+			v.model.request = r
 		}
 	}
-	return []any{v.request, v.status}
+	return v.model
 }
 
 func (v *submissionPage) Draw() fyne.CanvasObject {
 	h := widget.PageHeader{Title: v.Title()}
-	if v.request.Meeting == "" {
-		return v.Shell.ListPage(h, v.status, v.scroll, widget.EmptyState(icons.Check, i18n.T("inbox.none"), "", nil))
+	if v.model.request.Meeting == "" {
+		return v.Shell.ListPage(h, v.model.status, v.scroll, widget.EmptyState(icons.Check, i18n.T("inbox.none"), "", nil))
 	}
 
 	kind := widget.ButtonTinted
 	labelKey := "submission.more"
-	if v.request.Awaited && len(v.request.Uploads) == 0 {
+	if v.model.request.Awaited && len(v.model.request.Uploads) == 0 {
 		kind = widget.ButtonFilled
 		labelKey = "submission.do"
 	}
 
-	submit := widget.NewButton(i18n.T(labelKey), kind, func() { v.submitFiles(v.request.SubmissionRequest) })
+	submit := widget.NewButton(i18n.T(labelKey), kind, func() { submitFiles(v.Env, v.model.request.SubmissionRequest) })
 	h.Actions = append(h.Actions, submit.WithIcon(icons.Upload))
-	return v.Shell.ListPage(h, v.status, v.scroll, v.submissionPanel(v.request))
+	return v.Shell.ListPage(h, v.model.status, v.scroll, submissionPanel(v.Env, v.model.request))
 }
 
-func (a *Area) submissionPanel(request desk.SubmissionDueRow) fyne.CanvasObject {
+func submissionPanel(env shell.Env, request desk.SubmissionDueRow) fyne.CanvasObject {
 	of := request.MeetingTitle
 	if !request.Starts.IsZero() {
 		of = display.JoinWithDots(of, datefmt.Date(request.Starts.Local()))
@@ -125,18 +126,18 @@ func (a *Area) submissionPanel(request desk.SubmissionDueRow) fyne.CanvasObject 
 		if p.State == string(secretariat.Returned) && n < len(request.Submissions)-1 {
 			continue // a later submission has replaced the returned one
 		}
-		objects = append(objects, a.submittedFileRow(request, p))
+		objects = append(objects, submittedFileRow(env, request, p))
 	}
 
 	for _, u := range request.Uploads {
-		objects = append(objects, display.UploadRow(a.Shell, u, a.Admin.CancelUpload, a.Admin.RetryUpload))
+		objects = append(objects, display.UploadRow(env.Shell, u, env.MeetingAdmin.CancelUpload, env.MeetingAdmin.RetryUpload))
 	}
 
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 
 // submittedFileRow shows a submitted file and its review state. A pending file can be withdrawn.
-func (a *Area) submittedFileRow(request desk.SubmissionDueRow, p protocol.Submission) fyne.CanvasObject {
+func submittedFileRow(env shell.Env, request desk.SubmissionDueRow, p protocol.Submission) fyne.CanvasObject {
 	icon := icons.Clock
 	color := theme.SecondaryTextColor
 	caption := i18n.T("submission.waits")
@@ -152,12 +153,13 @@ func (a *Area) submittedFileRow(request desk.SubmissionDueRow, p protocol.Submis
 	}
 
 	actions := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, i18n.T("submission.read"), func() {
-		a.OpenFile(p.Name, session.DocumentRef{Meeting: request.Meeting, Item: meeting.ItemID(request.Item), Hash: p.Hash})
+		file := session.DocumentRef{Meeting: request.Meeting, Item: meeting.ItemID(request.Item), Hash: p.Hash}
+		env.Shell.Go(route.File{Title: p.Name, Ref: file})
 	}).WithLabelBeside()}
 	if p.State == string(secretariat.Submitted) {
 		actions = append(actions, widget.NewIconButton(icons.X, i18n.T("submission.take_back"), func() {
 			withdraw := meeting.WithdrawSubmission{Item: meeting.ItemID(request.Item), Submission: secretariat.SubmissionID(p.ID)}
-			a.Shell.Host.Send(session.Command(request.Meeting, withdraw), a.Shell.ShowCommandResult)
+			env.Shell.Host.Send(session.Command(request.Meeting, withdraw), env.Shell.ShowCommandResult)
 		}).WithLabelBeside())
 	}
 
@@ -166,11 +168,11 @@ func (a *Area) submittedFileRow(request desk.SubmissionDueRow, p protocol.Submis
 }
 
 // submitFiles lets the user choose files and uploads them.
-func (a *Area) submitFiles(request protocol.SubmissionRequest) {
-	a.Shell.Options.PickFiles(true, func(files []desk.File) {
+func submitFiles(env shell.Env, request protocol.SubmissionRequest) {
+	env.Shell.Files.Pick(true, func(files []desk.File) {
 		for _, f := range files {
-			a.Admin.SubmitDocument(request.Meeting, meeting.ItemID(request.Item), f)
+			env.MeetingAdmin.SubmitDocument(request.Meeting, meeting.ItemID(request.Item), f)
 		}
-		a.Shell.Update()
+		env.Shell.Update()
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -22,14 +23,16 @@ import (
 // takeoverPage lists the meetings that other secretaries manage. If the secretary of a meeting is absent, the user can
 // take over the meeting from this page.
 type takeoverPage struct {
-	shell.DeskPanelView
-	*Area
+	pane.DeskPanelView
+	searchable
 	candidateMeetings []desk.MeetingToTakeOver
 	requestPending    bool // a request is in flight
 	scroll            *widget.Scroll
 }
 
-func (a *Area) openTakeover() { a.Shell.Push(&takeoverPage{Area: a, scroll: pane.NewScroll()}) }
+func openTakeover(env shell.Env) {
+	env.Shell.Push(&takeoverPage{searchable: searchable{env}, scroll: pane.NewScroll()})
+}
 
 type takeoverModel struct {
 	Rows           []desk.MeetingToTakeOver
@@ -37,7 +40,7 @@ type takeoverModel struct {
 }
 
 func (v *takeoverPage) Model() any {
-	v.candidateMeetings = v.Admin.TakeoverCandidates()
+	v.candidateMeetings = v.MeetingAdmin.TakeoverCandidates()
 	return takeoverModel{v.candidateMeetings, v.requestPending}
 }
 
@@ -100,15 +103,15 @@ func (v *takeoverPage) confirmTakeover(m desk.MeetingToTakeOver) {
 // showTakeoverResult opens the secretary's console after a successful takeover, or shows the refusal.
 func (v *takeoverPage) showTakeoverResult(m desk.MeetingToTakeOver, err error) {
 	v.requestPending = false
-	if err != nil || v.Shell.TopView() != shell.View(v) {
+	if err != nil || v.Shell.TopView() != pane.View(v) {
 		v.Shell.ShowCommandResult(err)
 		return
 	}
 
 	v.Shell.Pop()
 	if m.IsConsultation {
-		v.OpenConsultation(m.ID)
+		v.Shell.Go(route.Poll{ID: m.ID})
 	} else {
-		v.OpenAgenda(m.ID)
+		v.Shell.Go(route.Meeting{ID: m.ID})
 	}
 }

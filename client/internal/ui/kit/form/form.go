@@ -352,7 +352,7 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 		buttons = widget.Row(theme.Gap, 0, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary), f.SubmitButton)
 	}
 
-	page := pane.Page{OnBack: f.CloseAfterConfirmingUnsavedInput, IsPanel: !f.UseFullWidth}
+	page := &pane.Page{OnBack: f.CloseAfterConfirmingUnsavedInput, IsPanel: !f.UseFullWidth}
 	layout := pane.FormLayout
 	if f.UseFullWidth {
 		layout = pane.WideLayout
@@ -361,17 +361,17 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	page.Object = layout(title, f.CloseAfterConfirmingUnsavedInput, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.Refresh = page.Object.Refresh
 	if f.OnModelChange != nil {
-		page.Refresh = func() bool {
+		page.Load = func() (any, bool) {
 			f.OnModelChange()
-			return true
+			return nil, true
 		}
 	}
 
 	if len(f.inputs) > 0 && !render.IsPhoneOrTablet() {
-		page.InitialFocus = f.inputs[0].Field.Focusable()
+		page.Focus = f.inputs[0].Field.Focusable()
 	}
 
-	f.host.Stack.Push(page)
+	f.host.Push(page)
 	if f.isAutosaveEnabled() {
 		f.host.OpenForm = f
 	}
@@ -412,4 +412,4 @@ func (f *Form) beginRequest(closes bool, onSuccess func()) func(err error) {
 }
 
 // Now returns the current time. The form needs it to parse dates such as "today" and dates without a year.
-func (f *Form) Now() time.Time { return f.host.Now() }
+func (f *Form) Now() time.Time { return time.Now() }

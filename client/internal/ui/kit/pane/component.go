@@ -1,5 +1,5 @@
-// Package pane provides the structure of larger screens: components that are rebuilt only when their model changes
-// (Component), a navigation Stack of pages, responsive layouts, a screen's Lifecycle, values that are
+// Package pane provides the structure of screens: the Stack of Views, parts that are rebuilt only when their own model
+// changes (Component), responsive layouts, a screen's Lifecycle, values that are
 // loaded from the server (Remote), and saved form drafts.
 package pane
 
@@ -28,8 +28,7 @@ type Component struct {
 
 type rebuildInputs struct {
 	model    any
-	language i18n.Language
-	scale    float32
+	settings DisplaySettings
 }
 
 // NewComponent creates an empty component.
@@ -45,7 +44,7 @@ func (p *Component) Object() fyne.CanvasObject { return p.container }
 // RebuildIfChanged rebuilds the component if the model, language or text scale has changed, and reports whether it
 // did. The model must contain everything that build uses. If build returns nil, the component is hidden.
 func (p *Component) RebuildIfChanged(model any, build func() fyne.CanvasObject) bool {
-	now := rebuildInputs{model: model, language: i18n.CurrentLanguage(), scale: theme.Scale()}
+	now := rebuildInputs{model: model, settings: CurrentDisplaySettings()}
 	if reflect.DeepEqual(p.lastRebuildInputs, now) {
 		return false
 	}
@@ -78,8 +77,8 @@ type DisplaySettings struct {
 	scale    float32
 }
 
-// CurrentDisplaySettings returns the current language and text scale. Include the result in a model, so that a change
-// of either setting also changes the model and causes a rebuild.
+// CurrentDisplaySettings returns the current language and text scale. A Stack and a Component compare it themselves, so it belongs in
+// no model.
 func CurrentDisplaySettings() DisplaySettings {
 	return DisplaySettings{i18n.CurrentLanguage(), theme.Scale()}
 }

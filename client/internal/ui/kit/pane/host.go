@@ -3,15 +3,12 @@ package pane
 import (
 	"time"
 
-	"fyne.io/fyne/v2"
-
 	"phonghop/client/internal/ui/kit/widget"
 )
 
 // Host contains what all pages of one screen need: the navigation stack, the screen's lifecycle, and access to the
 // device. With a Host, the pages can be in packages that do not import each other. Use it only on the main goroutine.
 type Host struct {
-	// Stack must be set before the first page is opened.
 	Stack     *Stack
 	Lifecycle *Lifecycle
 	// Refresh updates the whole screen from its models.
@@ -25,16 +22,13 @@ type Host struct {
 	Save func(name string, data []byte, done func(error))
 	// Print is like Save, but prints a PDF. It is nil if the device cannot print.
 	Print func(name string, pdf []byte, done func(error))
-	// Now returns the device's current time.
-	Now func() time.Time
 	// OpenForm is the open autosaving form, or nil.
 	OpenForm interface{ Flush() bool }
 }
 
-// NewHost creates the Host for a screen. The refresh function must update the whole screen from its models.
-// The caller must call Close.
-func NewHost(server Sender, drafts DraftStore, refresh func()) *Host {
-	return &Host{Lifecycle: NewLifecycle(), Refresh: refresh, Server: server, Drafts: drafts, Now: time.Now}
+// NewHost creates a Host with its own lifecycle. The caller must call Close.
+func NewHost(stack *Stack, refresh func()) *Host {
+	return &Host{Stack: stack, Lifecycle: NewLifecycle(), Refresh: refresh}
 }
 
 // Close saves the valid input of an open autosaving form and ends the lifecycle.
@@ -45,15 +39,8 @@ func (h *Host) Close() {
 	h.Lifecycle.End()
 }
 
-// Push opens a page; see Stack.PushPageWithModel.
-func (h *Host) Push(model func() (any, bool), build func() fyne.CanvasObject) {
-	h.Stack.PushPageWithModel(model, build)
-}
-
-// PushPanel is like Push for a side panel.
-func (h *Host) PushPanel(model func() (any, bool), build func() fyne.CanvasObject) {
-	h.Stack.pushWithModel(Page{IsPanel: true}, model, build)
-}
+// Push opens a page of the screen.
+func (h *Host) Push(v View) { h.Stack.Push(v) }
 
 // Back closes the top page.
 func (h *Host) Back() { h.Stack.Back() }

@@ -177,5 +177,5 @@ func (r *Remote[T]) Notices() []fyne.CanvasObject {
 
 // Push opens a side panel that is rebuilt whenever Revision changes. Load must have been called.
 func (r *Remote[T]) Push(build func() fyne.CanvasObject) {
-	r.host.PushPanel(func() (any, bool) { return r.Revision, true }, build)
+	r.host.Push(&Page{Load: func() (any, bool) { return r.Revision, true }, Build: build, IsPanel: true})
 }

@@ -53,15 +53,6 @@ func newCovered(onTapped func()) *Covered {
 	return c
 }
 
-func (c *Covered) setPage(page fyne.CanvasObject) {
-	c.page.Objects = []fyne.CanvasObject{page}
-	if !c.Hidden && !c.Size().IsZero() {
-		FillLayout{}.Layout(c.page.Objects, c.Size())
-		c.page.Refresh()
-		render.Repaint(c.page)
-	}
-}
-
 // PanelSpan returns the left edge and the width of the side panel, so that messages can avoid it.
 func (c *Covered) PanelSpan() (x, width float32) { return panelSpan(c.Size().Width) }
 

@@ -1,174 +1,137 @@
 package pane
 
 import (
+	"reflect"
 	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/ui/kit/render"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Page is a page on a Stack, such as a picker or a form.
-type Page struct {
-	// Object fills the screen or a side panel.
-	Object fyne.CanvasObject
-	// InitialFocus is focused when the page appears. It may be nil.
-	InitialFocus fyne.Focusable
-	// OnBack, if set, handles Escape and the system back key instead of closing the page. Use it when closing would lose
-	// data.
-	OnBack func()
-	// Refresh is called when models change and reports whether the page should stay open. It is nil for static pages.
-	Refresh func() bool
-	// Undo and Redo handle the shortcuts while the page is on top. They are nil if the page has no undo history.
-	Undo, Redo func()
-	// IsPanel shows the page in a side panel on a wide window. Set it for a picker or a form of up to six fields.
-	IsPanel bool
-
-	panels PanelUse // of a base page
-	isBase bool     // the first page of a screen
-	// savedFocus is where the focus was when another page covered this one.
-	savedFocus focusState
-	hadFocus   bool
-}
-
-// PanelUse says which pages of a screen are side panels on a wide window.
-type PanelUse int
-
-// The values of PanelUse.
-const (
-	NoPanels     PanelUse = iota
-	BaseInPanel           // over the previous screen
-	PagesInPanel          // over the base page
-)
-
-// Stack holds the open pages of a window. Only the top page is usable. A screen is a base page with the pages that were
-// pushed over it. All methods except OpenScreen, CloseScreen and Len act on the topmost screen.
+// Stack holds the open views of a window, and draws them when their models change. Only the top one is usable.
+//
+// A screen is a view that OpenScreen has added, with the pages that Push has added over it. These share their screen's state, so
+// all of them are updated together, and closed with it.
 type Stack struct {
-	// OnTopChanged is called after another page has come to the top. It may be nil.
+	// OnTopChanged is called after another view has come to the top. It may be nil.
 	OnTopChanged func()
 	// OnTappedOutside is called for a tap beside a side panel. It may be nil.
 	OnTappedOutside func()
 
 	container *fyne.Container
-	pages     []Page
+	pages     []*page
 	covered   *Covered // nil unless the top page is a panel
+	drawing   *page    // the covered screen that is being drawn, or nil
 }
 
-// NewStack creates a stack that shows base.
-func NewStack(base fyne.CanvasObject) *Stack {
-	return &Stack{container: container.New(FillLayout{}, base), pages: []Page{{Object: base, isBase: true}}}
+// page is a View on a Stack.
+type page struct {
+	view    View
+	content *fyne.Container // holds the result of the last Draw
+
+	startsScreen, isPanel bool
+
+	// model and settings are those of the last Draw, unless needsDraw is set.
+	model      any
+	settings   DisplaySettings
+	needsDraw  bool
+	isUpdating bool
+
+	// savedFocus is where the focus was when another page covered this one.
+	savedFocus focusState
+	hadFocus   bool
 }
+
+func newPage(v View) *page {
+	return &page{view: v, content: container.New(FillLayout{}), isPanel: v.Placement() == InPanel, needsDraw: true}
+}
+
+// NewStack creates an empty stack.
+func NewStack() *Stack { return &Stack{container: container.New(FillLayout{})} }
 
 // Object returns the stack's canvas object.
 func (s *Stack) Object() fyne.CanvasObject { return s.container }
 
-// Depth returns the number of pages over the base screen.
-func (s *Stack) Depth() int { return len(s.pages) - 1 - s.baseIndex() }
+// Len returns the number of views.
+func (s *Stack) Len() int { return len(s.pages) }
 
-// Len returns the number of pages over the one that NewStack got.
-func (s *Stack) Len() int { return len(s.pages) - 1 }
+// Depth returns the number of pages over the first one of the top screen.
+func (s *Stack) Depth() int { return max(len(s.pages)-1-s.screenIndex(), 0) }
 
-func (s *Stack) baseIndex() int {
-	i := len(s.pages) - 1
-	for !s.pages[i].isBase {
-		i--
-	}
-	return i
-}
-
-// OpenScreen starts a screen with an empty base page; see SetBase.
-func (s *Stack) OpenScreen(panels PanelUse) {
-	s.Push(Page{Object: widget.Column(0), isBase: true, panels: panels})
-}
-
-// CloseScreen removes the screen that OpenScreen started last, with all its pages.
-func (s *Stack) CloseScreen() { s.truncate(s.baseIndex()) }
-
-func (s *Stack) truncate(length int) {
-	s.pages = slices.Delete(s.pages, length, len(s.pages))
-	s.show()
-}
-
-// Base returns the content of the base page.
-func (s *Stack) Base() fyne.CanvasObject { return s.pages[s.baseIndex()].Object }
-
-// SetBase replaces the content of the base page with the result of draw. If that replaces the focused control, the
-// focus moves to its successor.
-func (s *Stack) SetBase(draw func() fyne.CanvasObject) {
-	previous := s.Base()
-	focus, hadFocus := saveFocus(previous)
-	content := draw()
-	s.pages[s.baseIndex()].Object = content
-
-	if s.Depth() > 0 {
-		if s.covered != nil && s.covered.page.Objects[0] == previous {
-			s.covered.setPage(content)
+// screenIndex returns the index of the top screen's first page, or 0 if there is none.
+func (s *Stack) screenIndex() int {
+	for i, p := range slices.Backward(s.pages) {
+		if p.startsScreen {
+			return i
 		}
-		return
+	}
+	return 0
+}
+
+// Top returns the top view, or nil.
+func (s *Stack) Top() View {
+	if len(s.pages) == 0 {
+		return nil
+	}
+	return s.pages[len(s.pages)-1].view
+}
+
+// Screens returns the first view of each screen, from the bottom. While a screen is drawn below a side panel, it is the last one, so
+// that it looks as it does on top.
+func (s *Stack) Screens() (views []View) {
+	for _, p := range s.pages {
+		if p.startsScreen {
+			views = append(views, p.view)
+		}
+		if p == s.drawing {
+			break
+		}
 	}
 
-	s.container.Objects[len(s.container.Objects)-1] = content
-	s.container.Refresh()
-	if hadFocus && focus.isLostIn(s.container) {
-		focus.restore(s.container)
+	return views
+}
+
+// OpenScreen starts a screen with v. The next Refresh draws it.
+func (s *Stack) OpenScreen(v View) {
+	p := newPage(v)
+	p.startsScreen = true
+	s.add(p)
+}
+
+// CloseScreen removes the top screen. It closes the pages over its first view, and returns that view for the caller to close.
+func (s *Stack) CloseScreen() View {
+	at := s.screenIndex()
+	first := s.pages[at].view
+	s.truncate(at)
+	return first
+}
+
+// Push draws v and shows it as a page of the top screen, unless its model is Gone.
+func (s *Stack) Push(v View) {
+	p := newPage(v)
+	if len(s.pages) > 0 && s.pages[s.screenIndex()].view.Placement() == FullWindow {
+		p.isPanel = true
+	}
+
+	if s.update(p) {
+		s.add(p)
 	}
 }
 
-// SetCoveredBase replaces the content of the last base page that is not a panel. Another screen must be over it.
-func (s *Stack) SetCoveredBase(content fyne.CanvasObject) {
-	i := s.baseIndex()
-	for !s.pages[i].isBase || s.pages[i].IsPanel {
-		i--
-	}
-	if s.covered != nil && s.covered.page.Objects[0] == s.pages[i].Object {
-		s.covered.setPage(content)
-	}
-	s.pages[i].Object = content
-}
-
-// Top returns the top page, or the base screen.
-func (s *Stack) Top() Page { return *s.top() }
-
-func (s *Stack) top() *Page { return &s.pages[len(s.pages)-1] }
-
-// Push shows p on top of the stack.
-func (s *Stack) Push(p Page) {
-	if !p.IsPanel {
-		p.IsPanel = p.panels == BaseInPanel || (!p.isBase && s.pages[s.baseIndex()].panels == PagesInPanel)
+func (s *Stack) add(p *page) {
+	if len(s.pages) > 0 {
+		below := s.pages[len(s.pages)-1]
+		below.savedFocus, below.hadFocus = saveFocus(below.content)
 	}
 
-	below := s.top()
-	below.savedFocus, below.hadFocus = saveFocus(below.Object)
 	s.pages = append(s.pages, p)
 	s.show()
 }
 
-// PushPageWithModel pushes a page that is rebuilt when its model changes. The model function returns the current model
-// and whether the page should stay open.
-func (s *Stack) PushPageWithModel(model func() (any, bool), build func() fyne.CanvasObject) {
-	s.pushWithModel(Page{}, model, build)
-}
-
-func (s *Stack) pushWithModel(p Page, model func() (any, bool), build func() fyne.CanvasObject) {
-	part := NewSpaceFillingComponent()
-	refresh := func() bool {
-		m, there := model()
-		if there {
-			part.RebuildIfChanged(m, build)
-		}
-		return there
-	}
-	if refresh() {
-		p.Object = part.Object()
-		p.Refresh = refresh
-		s.Push(p)
-	}
-}
-
-// Back removes the top page and reports whether there was one.
+// Back closes the top page, unless it is the first one of its screen, and reports whether it did.
 func (s *Stack) Back() bool {
 	if s.Depth() == 0 {
 		return false
@@ -177,69 +140,155 @@ func (s *Stack) Back() bool {
 	return true
 }
 
-// HandleEscape handles Escape and the system back key: it calls the top page's OnBack, or removes the page. It reports
-// whether there was a page.
-func (s *Stack) HandleEscape() bool {
-	if onBack := s.top().OnBack; onBack != nil {
-		onBack()
-		return true
-	}
-	return s.Back()
-}
+// HandleEscape is like Back, but lets the page handle the key first.
+func (s *Stack) HandleEscape() bool { return s.Depth() > 0 && (s.Top().Back() || s.Back()) }
 
-// Clear removes all pages over the base page.
+// Clear closes all pages over the first one of the top screen.
 func (s *Stack) Clear() {
 	if s.Depth() > 0 {
-		s.truncate(s.baseIndex() + 1)
+		s.truncate(s.screenIndex() + 1)
 	}
 }
 
-// Refresh calls the Refresh function of each page. If a page reports that it should close, that page and all pages
-// above it are removed.
-func (s *Stack) Refresh() {
-	for i := s.baseIndex() + 1; i < len(s.pages); i++ {
-		if p := s.pages[i]; p.Refresh != nil && !p.Refresh() {
-			s.truncate(min(i, len(s.pages)))
-			return
+func (s *Stack) truncate(length int) {
+	removed := slices.Clone(s.pages[length:])
+	s.pages = slices.Delete(s.pages, length, len(s.pages))
+	s.show()
+
+	for _, p := range slices.Backward(removed) {
+		if !p.startsScreen {
+			p.view.Close()
 		}
 	}
 }
 
-// FillLayout gives its objects the whole area. Its minimum size fits a small phone, because all content wraps and
-// scrolls.
-type FillLayout struct{}
+// Invalidate makes the next Refresh draw the screens even if their models are unchanged. Their pages are not drawn again.
+func (s *Stack) Invalidate() {
+	for _, p := range s.pages {
+		p.needsDraw = p.needsDraw || p.startsScreen
+	}
+}
 
-// MinSize implements fyne.Layout.
-func (FillLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(280, 200) }
+// IsInvalid reports whether the top screen has not been drawn since it was opened or Invalidate was called.
+func (s *Stack) IsInvalid() bool { return len(s.pages) == 0 || s.pages[s.screenIndex()].needsDraw }
 
-// Layout implements fyne.Layout.
-func (FillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	for _, o := range objects {
-		o.Move(fyne.NewPos(0, 0))
-		o.Resize(size)
+// IsUpdating reports whether a view is being loaded or drawn.
+func (s *Stack) IsUpdating() bool {
+	return slices.ContainsFunc(s.pages, func(p *page) bool { return p.isUpdating })
+}
+
+// Refresh loads the models of the top screen's pages, and of a Live or FullWindow screen below a side panel. It draws those that
+// have changed.
+func (s *Stack) Refresh() {
+	if len(s.pages) == 0 {
+		return
+	}
+
+	if below := s.liveScreenBelowPanels(); below != nil {
+		s.update(below)
+	}
+
+	for i := s.screenIndex(); i < len(s.pages); i++ { // an update may add or remove pages
+		p := s.pages[i]
+		if s.update(p) {
+			continue
+		}
+
+		if at := slices.Index(s.pages, p); at >= 0 {
+			s.truncate(at)
+		}
+		return
+	}
+}
+
+func (s *Stack) liveScreenBelowPanels() *page {
+	top := s.screenIndex()
+	for i, p := range slices.Backward(s.pages) {
+		if !p.startsScreen || p.isPanel {
+			continue
+		}
+		if placement := p.view.Placement(); i != top && (placement == Live || placement == FullWindow) {
+			return p
+		}
+		break
+	}
+
+	return nil
+}
+
+// update draws a page if it has changed. It returns false if the page is Gone.
+func (s *Stack) update(p *page) bool {
+	if p.isUpdating { // the view has asked for a refresh while it was loaded or drawn
+		return true
+	}
+	p.isUpdating = true
+	defer func() { p.isUpdating = false }()
+
+	model := p.view.Model()
+	if _, isGone := model.(gone); isGone {
+		return false
+	}
+
+	isOnScreen := !p.needsDraw && p.settings == CurrentDisplaySettings()
+	if isOnScreen && reflect.DeepEqual(model, p.model) {
+		return true
+	}
+
+	p.model = model
+	p.settings = CurrentDisplaySettings()
+	p.needsDraw = false
+	if u, ok := p.view.(InPlaceUpdater); !ok || !isOnScreen || !u.UpdateInPlace() {
+		s.draw(p)
+	}
+
+	return true
+}
+
+// draw replaces the content of a page. If that replaces the focused control, the focus moves to its successor.
+func (s *Stack) draw(p *page) {
+	if p.startsScreen && slices.Index(s.pages, p) < s.screenIndex() {
+		s.drawing = p
+		defer func() { s.drawing = nil }()
+	}
+
+	focus, hadFocus := saveFocus(p.content)
+	p.content.Objects = []fyne.CanvasObject{p.view.Draw()}
+	if !p.content.Size().IsZero() { // otherwise show lays it out
+		p.content.Refresh()
+		render.Repaint(p.content)
+	}
+
+	if hadFocus && focus.isLostIn(p.content) {
+		focus.restore(p.content)
 	}
 }
 
 // arrange puts the top page in the container. If it is a panel, the last full page goes below it.
 func (s *Stack) arrange() {
-	full := len(s.pages) - 1
-	for s.pages[full].IsPanel {
-		full--
-	}
-
 	if s.covered != nil {
 		s.covered.page.Objects = nil // Fyne keeps its renderer for a while
 	}
 
 	s.covered = nil
 	s.container.Layout = FillLayout{}
+	s.container.Objects = nil
+	if len(s.pages) == 0 {
+		return
+	}
 
-	s.container.Objects = []fyne.CanvasObject{s.top().Object}
-	if s.top().IsPanel {
+	top := s.pages[len(s.pages)-1]
+	s.container.Objects = []fyne.CanvasObject{top.content}
+
+	full := len(s.pages) - 1
+	for full > 0 && s.pages[full].isPanel {
+		full--
+	}
+
+	if s.pages[full] != top {
 		s.covered = newCovered(s.OnTappedOutside)
-		s.covered.setPage(s.pages[full].Object)
+		s.covered.page.Objects = []fyne.CanvasObject{s.pages[full].content}
 		s.container.Layout = panelLayout{}
-		s.container.Objects = []fyne.CanvasObject{s.covered, s.top().Object}
+		s.container.Objects = []fyne.CanvasObject{s.covered, top.content}
 	}
 }
 
@@ -249,138 +298,20 @@ func (s *Stack) show() {
 		focus.canvas.Unfocus()
 	}
 
-	top := s.top()
 	widget.HideTooltip()
 	s.arrange()
-
-	if s.OnTopChanged != nil {
-		s.OnTopChanged()
+	render.CallIfSet(s.OnTopChanged)
+	s.container.Refresh()
+	if len(s.pages) == 0 {
+		return
 	}
 
-	s.container.Refresh()
-	switch {
-	case top.hadFocus && !render.IsPhoneOrTablet(): // do not open the on-screen keyboard unasked
+	top := s.pages[len(s.pages)-1]
+	if top.hadFocus && !render.IsPhoneOrTablet() { // do not open the on-screen keyboard unasked
 		top.savedFocus.restore(s.container)
-	case top.InitialFocus != nil:
-		Focus(s.container, top.InitialFocus)
+	} else if v, ok := top.view.(InitialFocuser); ok && v.InitialFocus() != nil {
+		Focus(s.container, v.InitialFocus())
 	}
 
 	top.hadFocus = false
-}
-
-// connectControlsToScroll connects the controls in objects to the scroll container s. Then s keeps the focused control
-// visible and receives the mouse wheel events over text fields. Lists that build only their visible rows also get s,
-// which they need to find those rows.
-func connectControlsToScroll(s *widget.Scroll, objects []fyne.CanvasObject) {
-	connectControlsToScrollFunc(
-		func() *widget.Scroll { return s },
-		func(o interface{ SetParentScroll(*widget.Scroll) }) { o.SetParentScroll(s) },
-		objects,
-	)
-}
-
-// connectControlsToScrollFunc is like connectControlsToScroll, but it calls parentScroll on each event to find the
-// scroll container. It calls onList for each list that builds only its visible rows.
-func connectControlsToScrollFunc(
-	parentScroll func() *widget.Scroll,
-	onList func(interface{ SetParentScroll(*widget.Scroll) }),
-	objects []fyne.CanvasObject,
-) {
-	for _, o := range objects {
-		if l, ok := o.(interface{ SetParentScroll(*widget.Scroll) }); ok {
-			onList(l) // the list keeps its own rows visible
-			continue
-		}
-
-		if f, ok := o.(interface{ OnFocus(func()) }); ok {
-			f.OnFocus(func() {
-				if s := parentScroll(); s != nil {
-					s.KeepVisible(o)
-				}
-			})
-		}
-
-		if f, ok := o.(interface {
-			OnWheel(func(*fyne.ScrollEvent))
-		}); ok {
-			f.OnWheel(func(e *fyne.ScrollEvent) {
-				if s := parentScroll(); s != nil {
-					s.Scrolled(e)
-				}
-			})
-		}
-
-		switch o := o.(type) {
-		case *fyne.Container:
-			connectControlsToScrollFunc(parentScroll, onList, o.Objects)
-		case interface{ Parts() []fyne.CanvasObject }:
-			connectControlsToScrollFunc(parentScroll, onList, o.Parts())
-		}
-	}
-}
-
-// CanvasOf returns the canvas that contains o, or nil.
-func CanvasOf(o fyne.CanvasObject) fyne.Canvas { return fyne.CurrentApp().Driver().CanvasForObject(o) }
-
-// Focus focuses f on the canvas of o.
-func Focus(o fyne.CanvasObject, f fyne.Focusable) {
-	if c := CanvasOf(o); c != nil {
-		c.Focus(f)
-	}
-}
-
-// FooterWithNotices is a footer argument of FormLayout, WideLayout and PageLayout that also shows notices over the
-// page; see widget.WithNotices. The footer may be nil, and there may be no notices.
-func FooterWithNotices(footer fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObject {
-	return footerWithNotices{footer, notices}
-}
-
-type footerWithNotices struct {
-	fyne.CanvasObject
-	notices []fyne.CanvasObject
-}
-
-func splitFooter(o fyne.CanvasObject) (footer fyne.CanvasObject, notices []fyne.CanvasObject) {
-	if f, ok := o.(footerWithNotices); ok {
-		return f.CanvasObject, f.notices
-	}
-	return o, nil
-}
-
-// FormLayout stacks objects in a scrollable column, at most 680 wide, under a header with a back button. footer stays
-// at the bottom and may be nil.
-func FormLayout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	if buttons, notices := splitFooter(footer); buttons != nil {
-		footer = FooterWithNotices(widget.MaxWidth(680, buttons), notices...)
-	}
-	return WideLayout(title, onBack, footer, widget.MaxWidth(680, widget.Column(theme.Gap, objects...)))
-}
-
-// WideLayout is like FormLayout, but uses the whole width of the window.
-func WideLayout(title string, onBack func(), footer fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	return PageLayout(title, onBack, footer, ScrollColumn(objects...))
-}
-
-// ActionLayout is like WideLayout, but with a mouse the buttons are in the header, which leaves the height to a table.
-func ActionLayout(title string, onBack func(), buttons []fyne.CanvasObject, objects ...fyne.CanvasObject) fyne.CanvasObject {
-	if !theme.HasMouseDensity() {
-		return WideLayout(title, onBack, widget.DialogButtons(buttons...), objects...)
-	}
-	header := widget.PageHeader{Title: title, OnBack: onBack, Actions: buttons}
-	return widget.NewTopMiddleBottomLayout(header.Build(nil), ScrollColumn(objects...), nil)
-}
-
-// PageLayout gives body all the space between a header with a back button and footer, which may be nil. Use it for a
-// body that scrolls by itself, such as a table.
-func PageLayout(title string, onBack func(), footer, body fyne.CanvasObject) fyne.CanvasObject {
-	footer, notices := splitFooter(footer)
-	if footer != nil {
-		footer = widget.Column(0, widget.Divider(), widget.WithPadding(16, 12, footer))
-	}
-
-	return widget.NewTopMiddleBottomLayout(
-		widget.PageHeader{Title: title, OnBack: onBack, IsCompact: !theme.HasMouseDensity()}.Build(nil),
-		widget.WithNotices(body, BannerStack(notices)),
-		footer,
-	)
 }

@@ -129,8 +129,8 @@ func (r *Register) update() {
 		r.count.SetText(i18n.T("table.count_of", i18n.FormatNumber(len(shown)), i18n.FormatNumber(len(r.rows))))
 	}
 
-	options := r.filterOptions()
-	r.controls.RebuildIfChanged([]any{options, maps.Clone(r.filters)}, func() fyne.CanvasObject { return r.buildControls(options) })
+	controls := controlsModel{options: r.filterOptions(), filters: maps.Clone(r.filters)}
+	r.controls.RebuildIfChanged(controls, func() fyne.CanvasObject { return r.buildControls(controls) })
 	r.below.Objects = nil
 	r.Table.Hidden = len(r.rows) == 0 && r.Empty != nil
 	r.toolbar.Show()
@@ -206,14 +206,20 @@ func (r *Register) filterOptions() [][]string {
 	return options
 }
 
-func (r *Register) buildControls(options [][]string) fyne.CanvasObject {
+// controlsModel is what the filters show, by column.
+type controlsModel struct {
+	options [][]string
+	filters map[int]string
+}
+
+func (r *Register) buildControls(m controlsModel) fyne.CanvasObject {
 	row := widget.NewWrappingRow(8, container.New(searchLayout{}, r.search))
-	for column, texts := range options {
+	for column, texts := range m.options {
 		if texts == nil {
 			continue
 		}
 		labels := input.MenuLabels(append([]string{i18n.T("table.all", r.Table.columns[column].Title)}, texts...)...)
-		row.Add(input.NewDropDown("", labels, slices.Index(texts, r.filters[column])+1, func(i int) {
+		row.Add(input.NewDropDown("", labels, slices.Index(texts, m.filters[column])+1, func(i int) {
 			r.SetFilter(column, append([]string{""}, texts...)[i])
 		}))
 	}

@@ -10,12 +10,17 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/requests"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/notescreen"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/sitting/requestscreen"
+	"phonghop/client/internal/ui/sitting/speakscreen"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
@@ -28,19 +33,21 @@ const (
 
 // Page is the one page of a meeting, for every role.
 type Page struct {
-	shell.LiveView
-	*Area
+	pane.LiveView
+	shell.Env
 	MeetingID string
 
-	view agenda.MeetingView
-	tab  Tab
+	view  agenda.MeetingView
+	tab   Tab
+	frame frameModel
 	// section is the content of the tab. On the agenda it is the debate of the selected item.
 	section       display.Section
 	serviceCalls  display.Section
 	speakingNote  display.Section
 	notesSection  func() display.Section // nil until that tab is shown
 	desk          *secretaryDesk         // nil unless the user is a secretary and the program has the desk
-	floorControls display.RequestToSpeakControls
+	floorControls *speakscreen.FloorControls
+	overview      *speakscreen.Overview
 	list          *itemList
 	scroll        *widget.Scroll // of the selected item, or of another tab
 
@@ -54,28 +61,29 @@ type Page struct {
 	followButton *widget.Button
 }
 
-func newAgendaPage(a *Area, meetingID string) *Page {
-	a.Device.OpenMeeting(meetingID)
+func newAgendaPage(env shell.Env, meetingID string) *Page {
+	env.Device.OpenMeeting(meetingID)
 	return &Page{
-		Area:          a,
+		Env:           env,
 		MeetingID:     meetingID,
 		list:          newItemList(),
 		scroll:        pane.NewScroll(),
-		floorControls: a.NewFloorControls(meetingID),
+		floorControls: speakscreen.NewFloorControls(env, meetingID),
+		overview:      speakscreen.NewOverview(env, meetingID),
 	}
 }
 
 // Place implements shell.PlacedView.
 func (v *Page) Place() shell.PlaceID { return shell.PlaceMeetings }
 
-// Close implements shell.View.
+// Close implements pane.View.
 func (v *Page) Close() {
 	v.closeDesk()
 	v.Agenda.MarkMeetingSeen(v.MeetingID)
 	v.Device.LeaveMeeting(v.MeetingID)
 }
 
-// Back implements shell.View. It returns to the list of items from whatever replaces it in a narrow window.
+// Back implements pane.View. It returns to the list of items from whatever replaces it in a narrow window.
 func (v *Page) Back() bool {
 	if !v.hasStepBack() {
 		return false
@@ -94,13 +102,40 @@ func (v *Page) isWiderThan(width float32) bool {
 	return v.Shell.Window.Canvas().Size().Width >= theme.Scaled(width)
 }
 
+// pageModel is the model of a Page, unless a tab of the desk is shown. Those tabs redraw themselves, so only the frame is left.
+type pageModel struct {
+	frame                 frameModel
+	view                  agenda.MeetingView // with rounded times and progress
+	chosenItem            meeting.ItemID
+	showsItem             bool
+	section, speakingNote any
+}
+
+// frameModel is what the header and the notices show around any tab.
+type frameModel struct {
+	tab                       Tab
+	title, bodyName, schedule string
+	participantCount          int
+	phase                     meeting.Phase
+	phaseKey                  string
+	cancellationReason        string
+	breakEndsAt               time.Time
+	isCurrentItemHidden       bool
+
+	menuLabels                  []string
+	announcements               []requests.Announcement
+	serviceCalls, floorControls any
+	desk                        deskModel // zero without the desk
+}
+
 // Model returns the data that the page displays. It omits values that change too often: the seconds of the clock and
 // the download progress of single pages.
 func (v *Page) Model() any {
 	v.view = v.Agenda.Meeting(v.MeetingID)
 	v.refreshDesk()
 	if v.deskTab() != nil {
-		return v.deskModel()
+		v.loadFrame()
+		return v.frame
 	}
 	if v.Shell.NeedsFullRedraw() {
 		v.list.forgetCards() // the language, scale or theme may have changed
@@ -112,8 +147,7 @@ func (v *Page) Model() any {
 	}
 
 	v.section = v.tabSection()
-	v.serviceCalls = v.ServiceCallSection(v.MeetingID)
-	v.speakingNote = v.SpeakingNoteSection(v.MeetingID, v.SelectedItem().ID)
+	v.speakingNote = notescreen.SpeakingNoteSection(v.Env, v.MeetingID, v.SelectedItem().ID)
 	m := v.view
 	m.Now = time.Time{}
 
@@ -122,17 +156,40 @@ func (v *Page) Model() any {
 		m.Items[i] = roundItemTimeAndProgress(row)
 	}
 
-	model := []any{m, v.tab, v.chosenItem, v.showsItem, v.section.Model, v.serviceCalls.Model, v.floorControls.Model(),
-		v.speakingNote.Model, v.Requests.Announcements(v.MeetingID), v.Shell.Window.Canvas().Size().Width}
-	if v.desk != nil {
-		model = append(model, v.deskModel())
+	v.loadFrame()
+	return pageModel{
+		frame:        v.frame,
+		view:         m,
+		chosenItem:   v.chosenItem,
+		showsItem:    v.showsItem,
+		section:      v.section.Model,
+		speakingNote: v.speakingNote.Model,
+	}
+}
+
+func (v *Page) loadFrame() {
+	m := v.view
+	v.serviceCalls = requestscreen.PendingCallsSection(v.Env, v.MeetingID)
+	v.frame = frameModel{
+		tab:                 v.tab,
+		title:               m.Title,
+		bodyName:            m.BodyName,
+		schedule:            scheduleText(m),
+		participantCount:    m.ParticipantCount,
+		phase:               m.Phase,
+		phaseKey:            m.PhaseTranslationKey,
+		cancellationReason:  m.CancellationReason,
+		breakEndsAt:         m.BreakEndsAt,
+		isCurrentItemHidden: m.CurrentItemHidden,
+		announcements:       v.Requests.Announcements(v.MeetingID),
+		serviceCalls:        v.serviceCalls.Model,
+		floorControls:       v.floorControls.Model(),
+		desk:                v.loadDesk(),
 	}
 
 	for _, item := range v.menu() {
-		model = append(model, item.Label)
+		v.frame.menuLabels = append(v.frame.menuLabels, item.Label)
 	}
-
-	return model
 }
 
 // currentOrNextItem returns the running item, or else the next one, or else the first that the user may read. It is zero for an
@@ -175,10 +232,10 @@ func (v *Page) selectItem(id meeting.ItemID) {
 	v.Shell.Update()
 }
 
-// Title implements shell.View.
+// Title implements pane.View.
 func (v *Page) Title() string { return display.JoinWithDots(v.roleLabel(), v.view.Title) }
 
-// Draw implements shell.View.
+// Draw implements pane.View.
 func (v *Page) Draw() fyne.CanvasObject {
 	if !v.view.Exists {
 		return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: i18n.T("meetings.title")}),
@@ -209,21 +266,21 @@ func (v *Page) buildBody() fyne.CanvasObject {
 
 // buildNotices returns the lasting states, which lie over the bottom of the page.
 func (v *Page) buildNotices() []fyne.CanvasObject {
-	out := append(v.Shell.StatusBanners(v.view.Status), v.floorControls.Banner(), v.AnnouncementBanner(v.MeetingID))
+	out := append(v.Shell.StatusBanners(v.view.Status), v.floorControls.Banner(), requestscreen.AnnouncementBanner(v.Env, v.MeetingID))
 	state := ""
-	switch m := v.view; {
-	case m.CancellationReason != "":
+	switch m := v.frame; {
+	case m.cancellationReason != "":
 		out = append(out, widget.NewBanner(
 			widget.BannerError,
-			i18n.Join(": ", i18n.T("schedule.cancelled"), m.CancellationReason),
+			i18n.Join(": ", i18n.T("schedule.cancelled"), m.cancellationReason),
 			"",
 			nil,
 		))
-	case !m.BreakEndsAt.IsZero():
-		state = i18n.T("meetings.paused_until", datefmt.Time(m.BreakEndsAt.Local()))
-	case m.Phase == meeting.Paused:
+	case !m.breakEndsAt.IsZero():
+		state = i18n.T("meetings.paused_until", datefmt.Time(m.breakEndsAt.Local()))
+	case m.phase == meeting.Paused:
 		state = i18n.T("meetings.paused")
-	case m.CurrentItemHidden:
+	case m.isCurrentItemHidden:
 		state = i18n.T("state.restricted_now")
 	}
 
@@ -263,7 +320,7 @@ func (v *Page) roleLabel() string {
 
 // StartSearch implements shell.SearchShortcutHandler.
 func (v *Page) StartSearch() {
-	v.OpenSearch(v.MeetingID)
+	v.Shell.Go(route.DocumentSearch{Meeting: v.MeetingID})
 }
 
 // buildLoadingPlaceholder returns the content shown while the meeting is loading or unavailable.

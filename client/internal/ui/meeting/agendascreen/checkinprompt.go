@@ -11,9 +11,9 @@ import (
 )
 
 // AddCheckInPrompt registers a prompt that asks the user to check in, while pending returns the ID of a meeting.
-func (a *Area) AddCheckInPrompt(pending func() string) {
-	shell.AddPrompt(a.Shell, pending, func(meetingID string, postpone func()) fyne.CanvasObject {
-		checkIn := func() { a.sendCheckIn(meetingID) }
+func AddCheckInPrompt(env shell.Env, pending func() string) {
+	shell.AddPrompt(env.Shell, pending, func(meetingID string, postpone func()) fyne.CanvasObject {
+		checkIn := func() { sendCheckIn(env, meetingID) }
 		title := i18n.T("attendance.not_yet_me")
 		label := i18n.T(string(stepCheckIn))
 
@@ -28,11 +28,11 @@ func (a *Area) AddCheckInPrompt(pending func() string) {
 	})
 }
 
-func (a *Area) sendCheckIn(meetingID string) {
-	m := a.Agenda.Meeting(meetingID)
-	err := a.RollCall.CheckIn(meetingID)
-	a.Shell.ShowCommandResult(err)
+func sendCheckIn(env shell.Env, meetingID string) {
+	m := env.Agenda.Meeting(meetingID)
+	err := env.RollCall.CheckIn(meetingID)
+	env.Shell.ShowCommandResult(err)
 	if err == nil {
-		a.Shell.ShowSent(m.Status, "attendance.noted", datefmt.Time(m.Now.Local()))
+		env.Shell.ShowSent(m.Status, "attendance.noted", datefmt.Time(m.Now.Local()))
 	}
 }

@@ -17,8 +17,20 @@ import (
 
 // secretaryDesk is what a secretary's role adds to the page.
 type secretaryDesk struct {
-	shell.MeetingDesk
+	meetingEditor
+	// tabs may have the methods of stepProvider, Reminder and Close.
 	tabs map[Tab]pane.Tab
+}
+
+// meetingEditor is a deskscreen.Desk, which the program for members lacks.
+type meetingEditor interface {
+	shell.UndoRedoHandler
+	Refresh()
+	Close()
+	// NextStep returns the next step before or during the sitting, or the zero value.
+	NextStep() pane.Step
+	// Menu returns the rare actions on the meeting.
+	Menu() []widget.MenuItem
 }
 
 // stepProvider is a tab that knows the next step after the sitting. NextStep is also called while the tab is not shown.
@@ -26,7 +38,7 @@ type stepProvider interface{ NextStep() pane.Step }
 
 // refreshDesk makes the desk follow the user's role, and updates the tab that is shown.
 func (v *Page) refreshDesk() {
-	if !v.view.IsSecretary || v.NewDesk == nil {
+	if !v.view.IsSecretary || !v.Shell.HasDesk() {
 		v.closeDesk()
 	} else if v.desk == nil {
 		v.openDesk()
@@ -41,24 +53,6 @@ func (v *Page) refreshDesk() {
 	if tab := v.deskTab(); tab != nil {
 		tab.Refresh()
 	}
-}
-
-func (v *Page) openDesk() {
-	d := &secretaryDesk{tabs: map[Tab]pane.Tab{}}
-	d.MeetingDesk = v.NewDesk(v.MeetingID, func(wanted pane.Tab) {
-		for id, tab := range d.tabs {
-			if tab == wanted {
-				v.ShowTab(id)
-			}
-		}
-	})
-
-	d.tabs[TabAgenda], d.tabs[TabPeople], d.tabs[TabInvitation] = d.Tabs()
-	for id, create := range v.NewDeskTab {
-		d.tabs[id] = create(v.MeetingID, func() { v.ShowTab(id) })
-	}
-
-	v.desk = d
 }
 
 func (v *Page) closeDesk() {
@@ -84,43 +78,40 @@ func (v *Page) deskTab() pane.Tab {
 	return v.desk.tabs[v.tab]
 }
 
-// deskModel returns what the header and the notices show. The tabs redraw themselves.
-func (v *Page) deskModel() any {
-	m := v.view
-	step := v.deskStep()
-	v.serviceCalls = v.ServiceCallSection(v.MeetingID)
+// deskModel is the part of the frame that stands for the secretary's button and the status banners. It leaves out the rest of the
+// status, which changes with every command and download.
+type deskModel struct {
+	ownStep                step
+	stepLabel, stepMissing string
+	canRunStep             bool
 
-	model := []any{
-		m.Title,
-		m.Phase,
-		m.PhaseTranslationKey,
-		m.BodyName,
-		m.ParticipantCount,
-		scheduleText(m),
-		m.BreakEndsAt,
-		m.CurrentItemHidden,
-		m.Status.ConnState,
-		m.Status.CacheFailing,
-		len(v.Shell.StatusBanners(m.Status)),
-		nextStep(m),
-		v.tab,
-		step.Label,
-		step.Missing,
-		step.Run == nil,
-		v.serviceCalls.Model,
-		v.floorControls.Model(),
-		v.Requests.Announcements(v.MeetingID),
-		v.Shell.Window.Canvas().Size().Width,
-	}
-	if m.Status.ConnState == session.ConnOffline { // the banner counts them
-		model = append(model, m.Status.PendingCommands)
+	connState       session.ConnState
+	isCacheFailing  bool
+	bannerCount     int
+	pendingCommands int // 0 unless the device is offline, when the banner counts them
+}
+
+func (v *Page) loadDesk() deskModel {
+	if v.desk == nil {
+		return deskModel{}
 	}
 
-	for _, item := range v.menu() {
-		model = append(model, item.Label)
+	status := v.view.Status
+	next := v.deskStep()
+	m := deskModel{
+		ownStep:        nextStep(v.view),
+		stepLabel:      next.Label,
+		stepMissing:    next.Missing,
+		canRunStep:     next.Run != nil,
+		connState:      status.ConnState,
+		isCacheFailing: status.CacheFailing,
+		bannerCount:    len(v.Shell.StatusBanners(status)),
+	}
+	if status.ConnState == session.ConnOffline {
+		m.pendingCommands = status.PendingCommands
 	}
 
-	return model
+	return m
 }
 
 // deskStep returns the secretary's next step, from the first draft to the archive. On the meeting day, chairing comes
@@ -231,13 +222,13 @@ func (v *Page) addDeskTitle(h *widget.PageHeader) {
 	}
 
 	kind := widget.ChipNeutral
-	if v.view.Phase == meeting.Open {
+	if v.frame.phase == meeting.Open {
 		kind = widget.ChipPositive
 	}
 
 	h.Subtitle = ""
-	h.Context = i18n.Join(" › ", i18n.T("meetings.title"), v.view.BodyName)
-	h.Chip = widget.NewChip(i18n.T(v.view.PhaseTranslationKey), kind)
+	h.Context = i18n.Join(" › ", i18n.T("meetings.title"), v.frame.bodyName)
+	h.Chip = widget.NewChip(i18n.T(v.frame.phaseKey), kind)
 }
 
 // Undo implements shell.UndoRedoHandler.

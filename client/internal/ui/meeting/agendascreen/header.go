@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -58,38 +59,46 @@ func hasPresentedPage(m agenda.MeetingView) bool {
 
 // menu returns everything that the user can do, including the actions that get a button.
 func (v *Page) menu() (out []widget.MenuItem) {
-	add := func(isOffered bool, icon icons.Name, key step, open func(meetingID string)) {
-		if isOffered && open != nil {
-			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(string(key)), Run: func() { open(v.MeetingID) }})
+	add := func(isOffered bool, icon icons.Name, key step, run func()) {
+		if isOffered {
+			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(string(key)), Run: run})
 		}
 	}
+	goTo := func(to route.Route) func() { return func() { v.Shell.Go(to) } }
 
 	for _, t := range v.tabs() {
-		add(v.Shell.IsCompact() && t.id != v.tab, t.icon, step(t.labelKey), func(string) { v.ShowTab(t.id) })
+		add(v.Shell.IsCompact() && t.id != v.tab, t.icon, step(t.labelKey), func() { v.ShowTab(t.id) })
 	}
 
 	m := v.view
-	calls := v.Requests.AssistanceRequests(v.MeetingID)
-	add(m.Status.TotalDocuments > 0, icons.Search, "search.title", v.OpenSearch)
-	add(canAnswerInvitation(m) && m.Invitation.NeedsAnswer(), icons.Calendar, stepAnswer, v.OpenInvitationReply)
-	add(canAnswerInvitation(m) && !m.Invitation.NeedsAnswer(), icons.Calendar, "rsvp.change", v.OpenInvitationReply)
-	add(m.CheckIn.NeedsCheckIn(), icons.UserCheck, stepCheckIn, v.checkIn)
-	add(hasPresentedPage(m), icons.BookOpen, stepFollow, v.OpenPresentedPage)
-	questions := v.Speakers.Questions(v.MeetingID)
-	add(questions.CanAsk, icons.Send, "question.ask", v.OpenQuestions)
-	add(!questions.CanAsk && len(questions.Refused) > 0, icons.Send, "question.title", v.OpenQuestions)
-	add(calls.CanRequestAssistance || calls.CanHandleRequests, icons.Bell, "service.title", v.OpenServiceCalls)
-	add(m.IsChair, icons.LayoutGrid, stepChair, v.OpenChairConsole)
+	id := v.MeetingID
+	calls := v.Requests.AssistanceRequests(id)
+	add(m.Status.TotalDocuments > 0, icons.Search, "search.title", goTo(route.DocumentSearch{Meeting: id}))
+	add(canAnswerInvitation(m) && m.Invitation.NeedsAnswer(), icons.Calendar, stepAnswer, goTo(route.InvitationReply{Meeting: id}))
+	add(canAnswerInvitation(m) && !m.Invitation.NeedsAnswer(), icons.Calendar, "rsvp.change", goTo(route.InvitationReply{Meeting: id}))
+	add(m.CheckIn.NeedsCheckIn(), icons.UserCheck, stepCheckIn, func() { v.checkIn(id) })
+	add(hasPresentedPage(m), icons.BookOpen, stepFollow, goTo(route.PresentedPage{Meeting: id}))
+
+	questions := v.Speakers.Questions(id)
+	add(questions.CanAsk, icons.Send, "question.ask", goTo(route.Questions{Meeting: id}))
+	add(!questions.CanAsk && len(questions.Refused) > 0, icons.Send, "question.title", goTo(route.Questions{Meeting: id}))
+	add(calls.CanRequestAssistance || calls.CanHandleRequests, icons.Bell, "service.title", goTo(route.ServiceRequests{Meeting: id}))
+	add(m.IsChair, icons.LayoutGrid, stepChair, goTo(route.ChairConsole{Meeting: id}))
 
 	if v.desk != nil {
-		add(v.tab != TabNotes, notesTab.icon, step(notesTab.labelKey), func(string) { v.ShowTab(TabNotes) })
+		add(v.tab != TabNotes, notesTab.icon, step(notesTab.labelKey), func() { v.ShowTab(TabNotes) })
 		out = append(out, v.desk.Menu()...)
 	}
 
-	add(m.IsSecretary, icons.List, stepPrepare, v.LoadDesk)
-	add(m.IsSecretary && m.Phase != meeting.Draft, icons.Pencil, "notes.title", v.OpenMinutes)
-	add(v.RollCall.CanRecuse(v.MeetingID), icons.TriangleAlert, "recusal.title", v.OpenRecusals)
-	add(!m.IsProjector && v.desk == nil, icons.Download, "export.title", v.OpenExports)
+	if m.IsSecretary && !v.Shell.HasDesk() {
+		add(true, icons.List, stepPrepare, func() { v.Shell.LoadDesk("/meeting/" + id) })
+		add(m.Phase != meeting.Draft, icons.Pencil, "notes.title", func() {
+			v.Shell.LoadDesk("/meeting/" + id + "/tab/" + string(TabProceedings))
+		})
+	}
+
+	add(v.RollCall.CanRecuse(id), icons.TriangleAlert, "recusal.title", goTo(route.Recusals{Meeting: id}))
+	add(!m.IsProjector && v.desk == nil, icons.Download, "export.title", goTo(route.Exports{Meeting: id}))
 
 	return out
 }
@@ -98,7 +107,7 @@ func (v *Page) checkIn(meetingID string) {
 	if c := v.Shell.Window.Canvas(); v.followButton != nil && c.Focused() != nil {
 		c.Focus(v.followButton) // the focus stays with its label, which moves to the header
 	}
-	v.sendCheckIn(meetingID)
+	sendCheckIn(v.Env, meetingID)
 }
 
 // buildActions returns the buttons, with the next step last, and the rest of the menu.
@@ -160,7 +169,7 @@ const (
 // buildBars returns the header, and a bar with the buttons if they do not fit beside the title.
 func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 	buttons, menu := v.buildActions()
-	h := widget.PageHeader{Title: v.view.Title, Menu: menu}
+	h := widget.PageHeader{Title: v.frame.title, Menu: menu}
 	if v.hasStepBack() {
 		h.OnBack = v.Shell.GoBack
 	}

@@ -8,12 +8,14 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/meeting/cover"
+	"phonghop/client/internal/ui/sitting/minutesscreen"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
@@ -43,7 +45,7 @@ func (v *Page) buildItem() fyne.CanvasObject {
 		objects = append(objects, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) }))
 	}
 
-	if card := v.ConclusionCard(v.MeetingID, i, m.Phase == meeting.Closed && m.CancellationReason == ""); card != nil {
+	if card := minutesscreen.ConclusionCard(v.Env, v.MeetingID, i, m.Phase == meeting.Closed && m.CancellationReason == ""); card != nil {
 		objects = append(objects, card)
 	}
 
@@ -68,7 +70,8 @@ func (v *Page) withFollowButton(card fyne.CanvasObject) fyne.CanvasObject {
 	if nextStep(v.view) != stepCheckIn || !hasPresentedPage(v.view) {
 		return card
 	}
-	v.followButton = widget.NewButton(i18n.T(string(stepFollow)), widget.ButtonTinted, func() { v.OpenPresentedPage(v.MeetingID) })
+	follow := func() { v.Shell.Go(route.PresentedPage{Meeting: v.MeetingID}) }
+	v.followButton = widget.NewButton(i18n.T(string(stepFollow)), widget.ButtonTinted, follow)
 	if !v.isWiderThan(pane.MinWidthForSidebar) {
 		return widget.Column(theme.Gap, card, v.followButton)
 	}
@@ -104,12 +107,12 @@ func (v *Page) buildDocuments(i agenda.ItemRow) []fyne.CanvasObject {
 	tileSize := &fyne.Size{Width: theme.Scaled(size.Width)}
 	out := []fyne.CanvasObject{tiles}
 	for n, d := range i.Documents {
-		open := func() { v.OpenDocument(v.MeetingID, d) }
+		open := func() { v.Shell.Go(route.Document{Meeting: v.MeetingID, Row: d}) }
 		if n >= cover.MaxPerScreen || v.Shell.IsTinyWidth() {
 			out = append(out, display.DocumentCard(d, false, open))
 			continue
 		}
-		tile := v.Covers.NewWithCaption(v.MeetingID, d, size, v.documentCaption(d), open)
+		tile := cover.CacheOf(v.Env).NewWithCaption(v.MeetingID, d, size, v.documentCaption(d), open)
 		tileSize.Height = max(tileSize.Height, tile.MinSize().Height)
 		tiles.Objects = append(tiles.Objects, container.New(tileLayout{tileSize}, tile))
 	}

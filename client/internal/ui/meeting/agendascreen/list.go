@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -158,7 +159,8 @@ func (v *Page) buildDocumentLinks(i agenda.ItemRow) (out []fyne.CanvasObject) {
 			Compact:     true,
 			ClampsTitle: true,
 		}
-		out = append(out, widget.Indent(subItemIndent, widget.NewCard(data, func() { v.OpenDocument(v.MeetingID, d) })))
+		open := func() { v.Shell.Go(route.Document{Meeting: v.MeetingID, Row: d}) }
+		out = append(out, widget.Indent(subItemIndent, widget.NewCard(data, open)))
 	}
 
 	return out

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -14,33 +15,35 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// OpenInvitationReply asks in a dialog whether the user will attend a meeting.
-func (a *Area) OpenInvitationReply(meetingID string) {
-	m := a.Agenda.Meeting(meetingID)
+var _ = shell.Handle(openInvitationReply)
+
+// openInvitationReply asks in a dialog whether the user will attend a meeting.
+func openInvitationReply(env shell.Env, r route.InvitationReply) {
+	m := env.Agenda.Meeting(r.Meeting)
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("rsvp.title"), widget.StyleHeading), widget.NewText(m.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", scheduleText(m), invitationHelp(m)), widget.StyleSecondary))
 	dialog := widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, column)), 680)
 
-	buttons := a.buildReplyButtons(meetingID, m.Invitation, dialog.Hide)
-	if a.Shell.IsCompact() {
+	buttons := buildReplyButtons(env, r.Meeting, m.Invitation, dialog.Hide)
+	if env.Shell.IsCompact() {
 		column.Add(widget.Column(8, buttons...))
 	} else {
 		column.Add(widget.DialogButtons(buttons...))
 	}
 
-	dialog.ShowOn(a.Shell.Window.Canvas())
+	dialog.ShowOn(env.Shell.Window.Canvas())
 }
 
 // buildReplyButtons returns a button for each reply, and one to give none.
-func (a *Area) buildReplyButtons(meetingID string, invitation agenda.InvitationStatus, closeDialog func()) []fyne.CanvasObject {
+func buildReplyButtons(env shell.Env, meetingID string, invitation agenda.InvitationStatus, closeDialog func()) []fyne.CanvasObject {
 	button := func(reply meeting.RSVPReply, kind widget.ButtonKind) fyne.CanvasObject {
 		label, _ := display.InvitationReplyLabel(reply)
 		return widget.NewButton(label, kind, func() {
 			closeDialog()
 			if reply == meeting.Coming {
-				a.Shell.ShowCommandResult(a.sendInvitationReply(meetingID, meeting.GiveRSVP{Reply: reply}))
+				env.Shell.ShowCommandResult(sendInvitationReply(env, meetingID, meeting.GiveRSVP{Reply: reply}))
 			} else {
-				a.openAbsenceForm(meetingID, reply)
+				openAbsenceForm(env, meetingID, reply)
 			}
 		})
 	}
@@ -89,22 +92,22 @@ func invitationReplyText(invitation agenda.InvitationStatus) string {
 	return display.JoinWithDots(i18n.T("rsvp.said", label), answer.Reason)
 }
 
-func (a *Area) sendInvitationReply(meetingID string, reply meeting.GiveRSVP) error {
-	err := a.Agenda.AnswerInvitation(meetingID, reply)
+func sendInvitationReply(env shell.Env, meetingID string, reply meeting.GiveRSVP) error {
+	err := env.Agenda.AnswerInvitation(meetingID, reply)
 	if err == nil {
-		a.Shell.Update()
-		a.Shell.ShowSent(a.Agenda.Meetings().Status, "rsvp.thanks")
+		env.Shell.Update()
+		env.Shell.ShowSent(env.Agenda.Meetings().Status, "rsvp.thanks")
 	}
 	return err
 }
 
 // openAbsenceForm asks for the reason of an absence, or for the stand-in.
-func (a *Area) openAbsenceForm(meetingID string, reply meeting.RSVPReply) {
+func openAbsenceForm(env shell.Env, meetingID string, reply meeting.RSVPReply) {
 	field := func(key string) *input.TextField { return input.NewTextField(i18n.T(key), "") }
 	name := field("rsvp.stand_in_name")
 	position := field("rsvp.stand_in_position")
 	reason := field("rsvp.reason")
-	draft := pane.NewDraft(a.Shell.Drafts, "answer/"+meetingID+"/"+string(reply), name, position, reason)
+	draft := pane.NewDraft(env.Drafts, "answer/"+meetingID+"/"+string(reply), name, position, reason)
 	required := reason
 
 	var objects []fyne.CanvasObject
@@ -121,7 +124,7 @@ func (a *Area) openAbsenceForm(meetingID string, reply meeting.RSVPReply) {
 		}
 
 		answer := meeting.GiveRSVP{Reply: reply, Reason: reason.Text(), Name: name.Text(), Position: position.Text()}
-		if err := a.sendInvitationReply(meetingID, answer); err != nil {
+		if err := sendInvitationReply(env, meetingID, answer); err != nil {
 			required.SetError(i18n.ErrorMessage(err))
 			return false
 		}
@@ -131,7 +134,7 @@ func (a *Area) openAbsenceForm(meetingID string, reply meeting.RSVPReply) {
 	}
 
 	title, _ := display.InvitationReplyLabel(reply)
-	a.Shell.ShowForm(shell.FormDialog{
+	env.Shell.ShowForm(shell.FormDialog{
 		Title:       title,
 		SubmitLabel: i18n.T("common.send"),
 		Submit:      submit,

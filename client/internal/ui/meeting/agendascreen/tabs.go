@@ -6,9 +6,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/official/officialscreen"
+	"phonghop/client/internal/ui/reader/notescreen"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -80,20 +83,20 @@ func (v *Page) addTabs(h *widget.PageHeader) {
 	tabs := v.tabs()
 	for i, t := range tabs {
 		labels = append(labels, i18n.T(t.labelKey))
-		if t.id == v.tab {
+		if t.id == v.frame.tab {
 			h.SelectedTab = i
 		}
 		if t.id == TabPeople && v.desk != nil {
-			labels[i] = i18n.JoinWithDots(labels[i], i18n.FormatNumber(v.view.ParticipantCount))
+			labels[i] = i18n.JoinWithDots(labels[i], i18n.FormatNumber(v.frame.participantCount))
 		}
 	}
 
 	if !v.Shell.IsCompact() {
-		h.Subtitle = scheduleText(v.view)
+		h.Subtitle = v.frame.schedule
 		h.Tabs = labels
 		h.OnTab = func(i int) { v.onTabPressed(tabs[i].id) }
 		v.addDeskTitle(h)
-	} else if v.tab != TabAgenda {
+	} else if v.frame.tab != TabAgenda {
 		h.Title = labels[h.SelectedTab]
 	}
 }
@@ -104,28 +107,33 @@ func (v *Page) tabSection() display.Section {
 		return v.peopleTab()
 	case TabNotes:
 		if v.notesSection == nil {
-			v.notesSection = v.NewNotesSection(v.MeetingID, v.scroll)
+			v.notesSection = notescreen.NewSection(v.Env, v.MeetingID, v.scroll)
 		}
 		return v.notesSection()
 	case TabDocuments:
 		return v.documentsTab()
 	default:
-		return v.DebateSection(v.MeetingID, v.SelectedItem().ID)
+		return v.overview.DebateSection(v.SelectedItem().ID)
 	}
+}
+
+type peopleTabModel struct {
+	people any
+	quorum string // "" unless the user sees the roll call
 }
 
 func (v *Page) peopleTab() display.Section {
 	m := v.view
-	people := v.PeopleSection(v.MeetingID)
-	quorum := ""
+	people := v.overview.PeopleSection()
+	model := peopleTabModel{people: people.Model}
 
 	seesRollCall := (m.IsSecretary || m.IsChair) && m.Phase != meeting.Draft
 	if seesRollCall {
 		q := v.RollCall.Attendance(v.MeetingID).Quorum
-		quorum = i18n.FormatQuorum(q.Present, q.Members, q.Needed)
+		model.quorum = i18n.FormatQuorum(q.Present, q.Members, q.Needed)
 	}
 
-	return display.Section{Model: []any{people.Model, quorum}, Draw: func() (out []fyne.CanvasObject) {
+	return display.Section{Model: model, Draw: func() (out []fyne.CanvasObject) {
 		own := invitationReplyText(m.Invitation)
 		if in := m.CheckIn; in.IsUnsent {
 			own = display.JoinWithDots(i18n.T("attendance.title"), i18n.T("state.will_send"))
@@ -137,7 +145,13 @@ func (v *Page) peopleTab() display.Section {
 			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: own}, nil))
 		}
 		if seesRollCall {
-			out = append(out, v.linkCard(icons.UserCheck, "attendance.title", quorum, v.OpenAttendance))
+			data := widget.CardData{
+				Badge:       widget.Badge{Icon: icons.UserCheck},
+				Title:       i18n.T("attendance.title"),
+				Subtitle:    model.quorum,
+				ShowChevron: true,
+			}
+			out = append(out, widget.NewCard(data, func() { v.Shell.Go(route.Attendance{Meeting: v.MeetingID}) }))
 		}
 
 		return append(out, people.Draw()...)
@@ -145,7 +159,7 @@ func (v *Page) peopleTab() display.Section {
 }
 
 func (v *Page) documentsTab() display.Section {
-	issued := v.OfficialSection(v.view)
+	issued := officialscreen.MeetingSection(v.Env, v.view)
 	return display.Section{Model: issued.Model, Draw: func() []fyne.CanvasObject {
 		out := issued.Draw()
 		if len(out) == 0 {
@@ -153,16 +167,6 @@ func (v *Page) documentsTab() display.Section {
 		}
 		return out
 	}}
-}
-
-func (v *Page) linkCard(icon icons.Name, titleKey, subtitle string, open func(meetingID string)) fyne.CanvasObject {
-	data := widget.CardData{
-		Badge:       widget.Badge{Icon: icon},
-		Title:       i18n.T(titleKey),
-		Subtitle:    subtitle,
-		ShowChevron: true,
-	}
-	return widget.NewCard(data, func() { open(v.MeetingID) })
 }
 
 // onTabPressed drops the focus of a control in the old tab, which would otherwise pass to an unrelated one in the new tab.

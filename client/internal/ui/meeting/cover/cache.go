@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -59,6 +60,15 @@ type entry struct {
 // NewCache returns an empty cache for the covers on a canvas.
 func NewCache(source Source, c fyne.Canvas) *Cache {
 	return &Cache{source: source, canvas: c, loading: make(chan struct{}, 1)}
+}
+
+// CacheOf returns the cache of a window.
+func CacheOf(env shell.Env) *Cache {
+	c := shell.State[Cache](env.Shell)
+	if c.source == nil {
+		*c = *NewCache(env.Reader, env.Shell.Window.Canvas())
+	}
+	return c
 }
 
 // New returns the cover of a document, with a fixed size given at 100 % scale. It shows an icon until the image arrives,

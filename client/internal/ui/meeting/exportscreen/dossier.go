@@ -36,7 +36,8 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 	f := form.New(t.Shell.ScreenHost(), "archive", t.request.Meeting)
 	last := t.Exports.LastDossier()
 	office := f.AddInput(i18n.T("export.office"), "", last.Office, true, protocol.MaxDossierCode)
-	number := f.AddInput(i18n.T("export.number"), "", cmp.Or(t.request.Dossier.Number, t.archive.Number), true, protocol.MaxDossierCode)
+	lastNumber := cmp.Or(t.request.Dossier.Number, t.shown.archive.Number)
+	number := f.AddInput(i18n.T("export.number"), "", lastNumber, true, protocol.MaxDossierCode)
 	office.Field.SetHelp(i18n.T("common.example", "H26.12.34"))
 	number.Field.SetHelp(i18n.T("common.example", "07.VP"))
 

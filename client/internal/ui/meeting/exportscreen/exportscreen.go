@@ -15,6 +15,8 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/meeting/exports"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -26,55 +28,30 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Area opens the screen of this package and holds its dependencies.
-type Area struct {
-	Shell *shell.Shell
-	Services
-}
+var _ = shell.Handle(openExports)
 
-// Services holds the feature services that this package uses. No method blocks on the network or the disk.
-type Services struct {
-	Agenda  AgendaService
-	Exports ExportService
-}
+// openExports shows the exports of a meeting, or the export of everything if meetingID is "".
+func openExports(env shell.Env, r route.Exports) { env.Shell.Push(newPage(env, r.Meeting)) }
 
-// AgendaService is the part of agenda.Service that this package uses.
-type AgendaService interface {
-	Meetings() agenda.MeetingsView
-	Meeting(meetingID string) agenda.MeetingView
-}
-
-// ExportService is the part of exports.Service that this package uses.
-type ExportService interface {
-	CurrentExport() exports.View
-	LastDossier() protocol.Dossier
-	CreateExport(request protocol.ExportRequest, done func(protocol.ExportStatus, error))
-	SaveExport(export protocol.ExportStatus, out io.WriteCloser, done func(error))
-	WatchExport(export protocol.ExportStatus, download func(url string))
-	CancelExport()
-}
-
-// Open shows the exports of a meeting, or the export of everything if meetingID is "".
-func (a *Area) Open(meetingID string) { a.Shell.Push(a.newPage(meetingID)) }
-
-func (a *Area) newPage(meetingID string) *page {
-	v := &page{Area: a, scroll: pane.NewScroll(), request: protocol.ExportRequest{Meeting: meetingID}}
-	if old := a.Exports.CurrentExport(); !old.IsActive() {
+func newPage(env shell.Env, meetingID string) *page {
+	v := &page{Env: env, scroll: pane.NewScroll(), request: protocol.ExportRequest{Meeting: meetingID}}
+	if old := env.Exports.CurrentExport(); !old.IsActive() {
 		v.dismissedID = old.ID
 	}
 	return v
 }
 
-// OpenOffice shows the export of the whole office's unrestricted content.
-func (a *Area) OpenOffice() {
-	a.Open("")
-	a.Shell.TopView().(*page).request.Kind = protocol.ExportOffice
-	a.Shell.Redraw()
+var _ = shell.Handle(openOfficeExport)
+
+func openOfficeExport(env shell.Env, _ route.OfficeExport) {
+	v := newPage(env, "")
+	v.request.Kind = protocol.ExportOffice
+	env.Shell.Push(v)
 }
 
 type page struct {
-	shell.DeskPanelView
-	*Area
+	pane.DeskPanelView
+	shell.Env
 	scroll      *widget.Scroll
 	request     protocol.ExportRequest // holds the options
 	dismissedID string                 // an export that ended before the page was opened
@@ -87,7 +64,6 @@ type model struct {
 	Title                                        string
 	IsClosed, WasHeld, HasRestricted, IsCreating bool
 	Export                                       exports.View
-	Language                                     i18n.Language
 }
 
 func (v *page) Title() string {
@@ -101,7 +77,7 @@ func (v *page) Title() string {
 }
 
 func (v *page) Model() any {
-	v.model = model{IsCreating: v.isCreating, Language: i18n.CurrentLanguage()}
+	v.model = model{IsCreating: v.isCreating}
 	if export := v.Exports.CurrentExport(); export.ID != v.dismissedID {
 		v.model.Export = export
 	}
@@ -178,7 +154,7 @@ func titledPanel(titleKey, helpKey string, objects ...fyne.CanvasObject) fyne.Ca
 // progress returns the bar at the foot of the page, or nil if there is no export.
 func (v *page) progress() fyne.CanvasObject {
 	e := v.model.Export
-	if isSaved := e.State == protocol.ExportDone && v.Shell.Options.DownloadURL == nil; e.ID == "" || (isSaved && len(e.Warnings) == 0) {
+	if isSaved := e.State == protocol.ExportDone && filepicker.DownloadURL == nil; e.ID == "" || (isSaved && len(e.Warnings) == 0) {
 		return nil // a toast reports a saved file
 	}
 
@@ -232,11 +208,6 @@ func warningBanners(warnings []protocol.ExportWarning, prefix string) (out []fyn
 }
 
 func (v *page) start(kind protocol.ExportKind) {
-	if v.Shell.Options.SaveStream == nil {
-		v.Shell.ShowToast(i18n.T("export.cannot_save"))
-		return
-	}
-
 	v.request.Kind = kind
 	v.isCreating = true
 	v.Exports.CreateExport(v.request, func(export protocol.ExportStatus, err error) {
@@ -255,14 +226,14 @@ func (v *page) start(kind protocol.ExportKind) {
 
 // save streams the file to where the user chooses. A browser downloads it by itself.
 func (v *page) save(export protocol.ExportStatus) {
-	if download := v.Shell.Options.DownloadURL; download != nil {
+	if download := filepicker.DownloadURL; download != nil {
 		v.Exports.WatchExport(export, func(url string) {
 			mainthread.DoAfterTap(func() { download(export.Name, url) })
 		})
 		return
 	}
 
-	v.Shell.Options.SaveStream(
+	v.Shell.Files.SaveStream(
 		export.Name,
 		func(w io.WriteCloser, written func(error)) { v.Exports.SaveExport(export, w, written) },
 		func(err error) {

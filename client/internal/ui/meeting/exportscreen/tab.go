@@ -15,33 +15,45 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/official/officialscreen"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/protocol"
 )
-
-// Documents returns the list of a meeting's official documents, and the names of those that are not issued yet.
-type Documents func(meetingID string) (list display.Section, missing []string)
 
 // tab is the secretary's tab for a meeting's dossier: archiving, with what is still missing, beside the other exports.
 type tab struct {
 	pane.Tab
 	*page
-	documents Documents
-	show      func()
-	list      display.Section
-	missing   []string
+	show    func()
+	list    display.Section
+	missing []string
 
-	archive protocol.ArchiveStatus
-	// fetchedFor names the state for which archive was last requested, and isLoaded is true once there was an answer.
-	fetchedFor any
+	shown tabModel
+	// fetchedFor is the state for which shown.archive was last requested, and isLoaded is true once there was an answer.
+	fetchedFor archiveState
 	isLoaded   bool
 }
 
+type tabModel struct {
+	model
+	documents          any
+	archive            protocol.ArchiveStatus
+	includesRestricted bool
+}
+
+// archiveState is what the server's ArchiveStatus depends on.
+type archiveState struct {
+	documents             any
+	exportID              string
+	isExporting, isOnline bool
+}
+
 // NewTab returns the secretary's tab for the dossier. show brings it to the front. The tab also has the method NextStep.
-func (a *Area) NewTab(meetingID string, show func(), documents Documents) pane.Tab {
-	t := &tab{page: a.newPage(meetingID), documents: documents, show: show}
+func NewTab(env shell.Env, meetingID string, show func()) pane.Tab {
+	t := &tab{page: newPage(env, meetingID), show: show}
 	t.Tab = pane.NewTab(func() any {
 		t.load()
-		return []any{t.model, t.list.Model, t.archive, t.request.Restricted}
+		return t.shown
 	}, t.build)
 	return t
 }
@@ -49,10 +61,17 @@ func (a *Area) NewTab(meetingID string, show func(), documents Documents) pane.T
 // load updates the tab's data. It asks the server again after each export, change of a document and reconnection.
 func (t *tab) load() {
 	t.Model()
-	t.list, t.missing = t.documents(t.request.Meeting)
-	isOnline := !t.Agenda.Meeting(t.request.Meeting).Status.ConnState.IsDisconnected()
+	t.list, t.missing = officialscreen.DossierSection(t.Env, t.request.Meeting)
+	t.shown.model = t.model
+	t.shown.documents = t.list.Model
+	t.shown.includesRestricted = t.request.Restricted
 
-	now := []any{t.list.Model, t.model.Export.ID, t.model.Export.IsActive(), isOnline}
+	now := archiveState{
+		documents:   t.list.Model,
+		exportID:    t.model.Export.ID,
+		isExporting: t.model.Export.IsActive(),
+		isOnline:    !t.Agenda.Meeting(t.request.Meeting).Status.ConnState.IsDisconnected(),
+	}
 	if !t.model.IsClosed || reflect.DeepEqual(now, t.fetchedFor) {
 		return
 	}
@@ -60,7 +79,7 @@ func (t *tab) load() {
 	t.fetchedFor = now
 	pane.Fetch(t.Shell.Host, protocol.GetArchiveStatus.At(t.request.Meeting), func(status protocol.ArchiveStatus, err error) {
 		if err == nil && reflect.DeepEqual(now, t.fetchedFor) {
-			t.archive = status
+			t.shown.archive = status
 			t.isLoaded = true
 			t.Shell.Update()
 		}
@@ -70,7 +89,7 @@ func (t *tab) load() {
 // NextStep offers archiving once the documents are issued, until there is a package that has them all.
 func (t *tab) NextStep() pane.Step {
 	t.load()
-	isArchived := !t.archive.At.IsZero() && !t.archive.Outdated
+	isArchived := !t.shown.archive.At.IsZero() && !t.shown.archive.Outdated
 	if !t.isLoaded || len(t.missing) > 0 || !t.canStart() || isArchived {
 		return pane.Step{}
 	}
@@ -83,9 +102,9 @@ func (t *tab) NextStep() pane.Step {
 // attendanceButtons offers the list of each sitting.
 func (t *tab) attendanceButtons() fyne.CanvasObject {
 	column := widget.Column(theme.Gap)
-	for n := 1; n <= max(t.model.SittingCount, 1); n++ {
+	for n := 1; n <= max(t.shown.SittingCount, 1); n++ {
 		request := protocol.GetAttendanceList.At(t.request.Meeting)
-		if t.model.SittingCount > 1 {
+		if t.shown.SittingCount > 1 {
 			request = request.Query("sitting", strconv.Itoa(n))
 			column.Add(widget.NewText(i18n.T("correct.sitting", n), widget.StyleStrong))
 		}
@@ -104,13 +123,13 @@ func (t *tab) attendanceButtons() fyne.CanvasObject {
 
 func (t *tab) build() fyne.CanvasObject {
 	left := []fyne.CanvasObject{t.buildArchive()}
-	if t.model.WasHeld && t.Shell.Options.SaveFile != nil {
+	if t.shown.WasHeld {
 		left = append(left, titledPanel("official.kind.attendance", "export.attendance_help", t.attendanceButtons()))
 	}
 
 	left = append(left, widget.Column(0))
-	right := append(t.meetingSections(!t.model.IsClosed), widget.Column(0))
-	if !t.model.IsClosed {
+	right := append(t.meetingSections(!t.shown.IsClosed), widget.Column(0))
+	if !t.shown.IsClosed {
 		left, right = right, left
 	}
 
@@ -121,7 +140,7 @@ func (t *tab) build() fyne.CanvasObject {
 }
 
 func (t *tab) buildArchive() fyne.CanvasObject {
-	if !t.model.IsClosed {
+	if !t.shown.IsClosed {
 		return titledPanel("export.archive", "export.archive_later")
 	}
 
@@ -129,7 +148,7 @@ func (t *tab) buildArchive() fyne.CanvasObject {
 	add := func(kind widget.BannerKind, text string) {
 		objects = append(objects, widget.NewBanner(kind, text, "", nil))
 	}
-	if last := t.archive; last.Outdated {
+	if last := t.shown.archive; last.Outdated {
 		add(widget.BannerNotice, i18n.T("export.archive_outdated", last.Number))
 	} else if !last.At.IsZero() {
 		add(widget.BannerSuccess, i18n.T("export.archived", last.Number, last.By, display.FormatDateTime(last.At)))

@@ -17,7 +17,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func (v *page) send(cmd meeting.Command) { v.Shell.ShowCommandResult(v.Commands.Submit(v.id, cmd)) }
+func (v *page) send(cmd meeting.Command) { v.Shell.ShowCommandResult(v.Device.Submit(v.id, cmd)) }
 
 func (v *page) confirm(titleKey, help, yesKey string, onYes func()) {
 	v.Shell.Confirm(widget.Confirmation{
@@ -39,7 +39,7 @@ func (v *page) menu() (out []widget.MenuItem) {
 
 	runs := (c.IsSecretary || c.IsLeader) && c.Stage == meeting.StageOpen
 	add(runs && !c.CanClose, "consultation.remind", icons.Bell, func() {
-		if err := v.Commands.Submit(v.id, meeting.RemindConsulted{}); err != nil {
+		if err := v.Device.Submit(v.id, meeting.RemindConsulted{}); err != nil {
 			v.Shell.ShowCommandResult(err)
 			return
 		}
@@ -75,14 +75,14 @@ func managesMembers(c consultations.View) bool { return c.IsSecretary && c.Stage
 // draftButtons returns a secretary's way to the editor, or nil.
 func (v *page) draftButtons() []fyne.CanvasObject {
 	c := v.view
-	if !c.IsSecretary || v.OpenEditor == nil {
+	if !c.IsSecretary {
 		return nil
 	}
 
 	switch {
 	case c.IsDraft():
 		return []fyne.CanvasObject{
-			widget.NewButton(i18n.T("consultation.edit"), widget.ButtonFilled, func() { v.Edit(v.id) }).WithIcon(icons.Pencil),
+			widget.NewButton(i18n.T("consultation.edit"), widget.ButtonFilled, func() { edit(v.Env, v.id) }).WithIcon(icons.Pencil),
 		}
 	case c.Stage == meeting.StageSubmitted:
 		return []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.withdraw"), widget.ButtonTinted, func() {
@@ -90,11 +90,11 @@ func (v *page) draftButtons() []fyne.CanvasObject {
 				v.Shell.ShowToast(i18n.T("consultation.withdraw_offline"))
 				return
 			}
-			if err := v.Commands.Submit(v.id, meeting.ReturnConsultation{Submission: c.Submissions}); err != nil {
+			if err := v.Device.Submit(v.id, meeting.ReturnConsultation{Submission: c.Submissions}); err != nil {
 				v.Shell.ShowCommandResult(err)
 				return
 			}
-			v.Edit(v.id)
+			edit(v.Env, v.id)
 		}).WithIcon(icons.Undo2)}
 	}
 
@@ -130,7 +130,7 @@ func (v *page) approvalButtons() []fyne.CanvasObject {
 
 func (v *page) askForReason(titleKey, labelKey string, maxRunes int, command func(reason string) meeting.Command) {
 	v.Shell.Push(&reasonForm{
-		Area:     v.Area,
+		Env:      v.Env,
 		id:       v.id,
 		titleKey: titleKey,
 		labelKey: labelKey,
@@ -142,9 +142,9 @@ func (v *page) askForReason(titleKey, labelKey string, maxRunes int, command fun
 
 // reasonForm asks for the reason of a command, and sends it.
 type reasonForm struct {
-	shell.PanelView
+	pane.PanelView
 	shell.TextFieldWithDraft
-	*Area
+	shell.Env
 	id, titleKey, labelKey string
 	maxRunes               int
 	command                func(reason string) meeting.Command
@@ -153,12 +153,12 @@ type reasonForm struct {
 
 func (v *reasonForm) Title() string { return i18n.T(v.titleKey) }
 
-func (v *reasonForm) Model() any { return i18n.CurrentLanguage() }
+func (v *reasonForm) Model() any { return nil }
 
 func (v *reasonForm) Draw() fyne.CanvasObject {
 	v.EnsureField(v.Shell, v.titleKey+"/"+v.id, func() *input.TextField { return input.NewTextArea(i18n.T(v.labelKey), "", 4) })
 	send := widget.NewButton(v.Title(), widget.ButtonFilled, func() {
-		if !v.SubmitText(v.maxRunes, func(reason string) error { return v.Commands.Submit(v.id, v.command(reason)) }) {
+		if !v.SubmitText(v.maxRunes, func(reason string) error { return v.Device.Submit(v.id, v.command(reason)) }) {
 			v.scroll.Refresh() // the error text under the field changes the layout
 			return
 		}
@@ -171,31 +171,39 @@ func (v *reasonForm) Draw() fyne.CanvasObject {
 
 // memberPage shows a secretary the answers of one member, and lets the member leave or rejoin.
 type memberPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	id     string
 	person meeting.PersonID
-	member consultations.Member
-	view   consultations.View
+	model  memberModel
 	scroll *widget.Scroll
 }
 
-func (v *memberPage) Title() string { return v.member.Name }
+type memberModel struct {
+	member    consultations.Member
+	questions []consultations.Question
+	isSender  bool // the member has sent the request
+	canManage bool
+}
+
+func (v *memberPage) Title() string { return v.model.member.Name }
 
 func (v *memberPage) Model() any {
 	c := v.Consultations.Consultation(v.id)
 	if at := slices.IndexFunc(c.Members, func(m consultations.Member) bool { return m.ID == v.person }); at >= 0 {
-		v.member = c.Members[at]
-		v.view = c
+		v.model = memberModel{member: c.Members[at], questions: c.Questions, isSender: v.person == c.Sent.By, canManage: managesMembers(c)}
 	}
-	return []any{v.member, v.view.Stage}
+	return v.model
 }
 
 func (v *memberPage) Draw() fyne.CanvasObject {
-	m := v.member
+	m := v.model.member
 	h := widget.PageHeader{Title: v.Title()}
 
-	objects := slices.Concat(v.buildAnswer(v.id, v.view.Questions, m.Answer), v.buildAnswer(v.id, v.view.Questions, m.LateAnswer))
+	objects := slices.Concat(
+		buildAnswer(v.Env, v.id, v.model.questions, m.Answer),
+		buildAnswer(v.Env, v.id, v.model.questions, m.LateAnswer),
+	)
 	if len(objects) == 0 {
 		objects = append(objects, secondaryText(i18n.T("consultation.not_answered")))
 	}
@@ -205,7 +213,7 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 	}
 
 	switch {
-	case !managesMembers(v.view): // the page is read-only
+	case !v.model.canManage: // the page is read-only
 	case !m.HasLeft:
 		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.leave"), widget.ButtonTinted, v.leave))
 	case m.CanRejoin:
@@ -219,7 +227,7 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 
 func (v *memberPage) leave() {
 	ask := widget.Confirmation{
-		Title:       i18n.T("consultation.leave_ask", v.member.Name),
+		Title:       i18n.T("consultation.leave_ask", v.model.member.Name),
 		HelpText:    i18n.T("consultation.leave_help"),
 		YesLabel:    i18n.T("consultation.leave"),
 		NoLabel:     i18n.T("common.cancel"),
@@ -227,14 +235,14 @@ func (v *memberPage) leave() {
 	}
 
 	v.Shell.Confirm(ask, func() {
-		v.Shell.ShowCommandResult(v.Commands.Submit(v.id, meeting.RemoveParticipant{Person: v.person}))
+		v.Shell.ShowCommandResult(v.Device.Submit(v.id, meeting.RemoveParticipant{Person: v.person}))
 	})
 }
 
 func (v *memberPage) rejoin() {
-	p := meeting.Participant{Person: v.person, Name: v.member.Name, Member: true}
-	if v.person == v.view.Sent.By {
+	p := meeting.Participant{Person: v.person, Name: v.model.member.Name, Member: true}
+	if v.model.isSender {
 		p = p.WithRole(meeting.Chair)
 	}
-	v.Shell.ShowCommandResult(v.Commands.Submit(v.id, meeting.SetParticipant{Participant: p}))
+	v.Shell.ShowCommandResult(v.Device.Submit(v.id, meeting.SetParticipant{Participant: p}))
 }

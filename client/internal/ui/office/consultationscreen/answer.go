@@ -12,6 +12,8 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/feature/official/signing"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -19,6 +21,8 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/official/signscreen"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
@@ -41,6 +45,9 @@ type answerForm struct {
 	problem    string      // why the answer was last not sent
 }
 
+// newestForm is the window's latest answerForm, which receives the file if an upload finishes after its own form was closed.
+type newestForm struct{ form *answerForm }
+
 // newAnswerForm starts from an earlier answer, which may be zero. The text, choices and file are saved as a draft. Sending does
 // not delete that draft, so the text survives a refusal by the server.
 func newAnswerForm(v *page, earlier secretariat.Answer) *answerForm {
@@ -58,9 +65,9 @@ func newAnswerForm(v *page, earlier secretariat.Answer) *answerForm {
 	}
 
 	f.savedState = input.NewTextField("", "")
-	v.newestForm = f
+	shell.State[newestForm](v.Shell).form = f
 	f.saveState()
-	f.draft = pane.NewDraft(v.Shell.Drafts, "consultation/answer/"+v.id, append(slices.Clip(f.remarks), f.savedState)...)
+	f.draft = pane.NewDraft(v.Drafts, "consultation/answer/"+v.id, append(slices.Clip(f.remarks), f.savedState)...)
 	_ = json.Unmarshal([]byte(f.savedState.Text()), &[]any{&f.marks, &f.file}) // written by saveState
 
 	return f
@@ -71,11 +78,18 @@ func (f *answerForm) saveState() {
 	f.savedState.SetText(string(data))
 }
 
-func (f *answerForm) model() any {
+// answerModel is what an answerForm shows besides its text fields. It is zero if there is no form.
+type answerModel struct {
+	isOpen bool
+	marks  []int
+	file   secretariat.AnswerFile
+}
+
+func (f *answerForm) model() answerModel {
 	if f == nil {
-		return nil
+		return answerModel{}
 	}
-	return []any{slices.Clone(f.marks), f.file}
+	return answerModel{isOpen: true, marks: slices.Clone(f.marks), file: f.file}
 }
 
 func (f *answerForm) change(apply func()) {
@@ -110,10 +124,10 @@ func (f *answerForm) build() []fyne.CanvasObject {
 func (f *answerForm) buildFile() (out []fyne.CanvasObject) {
 	v := f.page
 	for _, u := range v.uploads {
-		out = append(out, display.UploadRow(v.Shell, u, v.Uploads.CancelUpload, v.Uploads.RetryUpload))
+		out = append(out, display.UploadRow(v.Shell, u, v.MeetingAdmin.CancelUpload, v.MeetingAdmin.RetryUpload))
 	}
 
-	switch pick := v.Shell.Options.PickFiles; {
+	switch {
 	case f.file.Hash != "":
 		remove := widget.NewButton(i18n.T("consultation.remove_file"), widget.ButtonTinted, func() {
 			f.change(func() { f.file = secretariat.AnswerFile{} })
@@ -123,10 +137,12 @@ func (f *answerForm) buildFile() (out []fyne.CanvasObject) {
 			widget.NewWrappingRow(theme.Gap, remove.WithIcon(icons.Trash2)),
 		)
 		out = append(out, display.UploadBanner(f.fileUpload)...)
-	case pick != nil && len(v.uploads) == 0:
+	case len(v.uploads) == 0:
 		out = append(out, widget.NewWrappingRow(
 			theme.Gap,
-			widget.NewButton(i18n.T("consultation.attach"), widget.ButtonTinted, func() { pick(false, f.upload) }).WithIcon(icons.Upload),
+			widget.NewButton(i18n.T("consultation.attach"), widget.ButtonTinted, func() {
+				v.Shell.Files.Pick(false, f.upload)
+			}).WithIcon(icons.Upload),
 		))
 	}
 
@@ -140,7 +156,8 @@ func (f *answerForm) upload(files []desk.File) {
 
 	f.page.Consultations.UploadAnswerFile(f.page.id, files[0], func(file secretariat.AnswerFile, upload desk.Upload) {
 		mainthread.DoAfterTap(func() {
-			if newest := f.page.newestForm; newest.page.id == f.page.id { // the user may have left the page and come back
+			newest := shell.State[newestForm](f.page.Shell).form
+			if newest.page.id == f.page.id { // the user may have left the page and come back
 				f = newest
 			}
 			f.change(func() {
@@ -200,7 +217,7 @@ func (f *answerForm) send() {
 	ballots, problem := f.ballots()
 	if problem == "" {
 		// With Late, an answer that reaches the server after the end is passed to the secretaries instead of refused.
-		err := v.Commands.Submit(v.id, meeting.AnswerConsultation{Ballots: ballots, File: f.file, Late: true})
+		err := v.Device.Submit(v.id, meeting.AnswerConsultation{Ballots: ballots, File: f.file, Late: true})
 		if err != nil {
 			problem = i18n.ErrorMessage(err)
 		}
@@ -225,7 +242,7 @@ func (v *page) buildOwnAnswers() []fyne.CanvasObject {
 		return nil
 	}
 
-	out := v.buildAnswer(v.id, c.Questions, c.LateAnswer)
+	out := buildAnswer(v.Env, v.id, c.Questions, c.LateAnswer)
 	button := func(key string, icon icons.Name, action func()) *widget.Button {
 		return widget.NewButton(i18n.T(key), widget.ButtonTinted, action).WithIcon(icon)
 	}
@@ -236,12 +253,12 @@ func (v *page) buildOwnAnswers() []fyne.CanvasObject {
 	switch {
 	case c.AcceptsAnswers && len(c.Answer.Ballots) > 0:
 		buttons := widget.NewWrappingRow(theme.Gap, button("consultation.change_answer", icons.Pencil, edit))
-		if v.OpenSignDialog != nil && !c.Answer.IsSigned() {
+		if signscreen.CanSign(v.Env) && !c.Answer.IsSigned() {
 			sign := button("consultation.sign", icons.KeyRound, v.sign)
 			sign.SetEnabled(!c.IsUnsent && c.Status.ConnState == session.ConnLive)
 			buttons.Add(sign)
 		}
-		out = slices.Concat(out, v.buildAnswerFiles(v.id, c.Answer), []fyne.CanvasObject{buttons})
+		out = slices.Concat(out, buildAnswerFiles(v.Env, v.id, c.Answer), []fyne.CanvasObject{buttons})
 	case !c.AcceptsAnswers && len(c.Answer.Ballots)+len(c.LateAnswer.Ballots) == 0:
 		out = append(out, widget.NewWrappingRow(theme.Gap, button("consultation.answer_anyway", icons.Pencil, edit)))
 	}
@@ -254,13 +271,14 @@ func (v *page) sign() {
 		if err != nil {
 			v.Shell.ShowCommandResult(err)
 		} else if top, _ := v.Shell.TopView().(*page); top == v {
-			v.OpenSignDialog(v.id, target, v.view.Title)
+			document := signing.Document{MeetingID: v.id, Ref: meeting.AnswerRef, SigningTarget: target}
+			v.Shell.Go(route.Signature{Document: document, Title: v.view.Title})
 		}
 	})
 }
 
 // buildAnswer shows a whole answer with its files, or nothing if it is zero.
-func (a *Area) buildAnswer(id string, questions []consultations.Question, answer secretariat.Answer) []fyne.CanvasObject {
+func buildAnswer(env shell.Env, id string, questions []consultations.Question, answer secretariat.Answer) []fyne.CanvasObject {
 	if len(answer.Ballots) != len(questions) || len(questions) == 0 {
 		return nil
 	}
@@ -279,14 +297,14 @@ func (a *Area) buildAnswer(id string, questions []consultations.Question, answer
 		)))
 	}
 
-	return append(out, a.buildAnswerFiles(id, answer)...)
+	return append(out, buildAnswerFiles(env, id, answer)...)
 }
 
-func (a *Area) buildAnswerFiles(id string, answer secretariat.Answer) (out []fyne.CanvasObject) {
+func buildAnswerFiles(env shell.Env, id string, answer secretariat.Answer) (out []fyne.CanvasObject) {
 	add := func(hash, title string, icon icons.Name) {
 		if hash != "" {
 			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, ShowChevron: true}, func() {
-				a.OpenFile(title, session.DocumentRef{Meeting: id, Item: meeting.ConsultationItem, Hash: hash})
+				env.Shell.Go(route.File{Title: title, Ref: session.DocumentRef{Meeting: id, Item: meeting.ConsultationItem, Hash: hash}})
 			}))
 		}
 	}

@@ -12,12 +12,14 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/official/officialscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
@@ -25,46 +27,49 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Open shows a consultation, or the editor of the user's own draft.
-func (a *Area) Open(id string) {
-	if a.OpenEditor != nil &&
-		slices.ContainsFunc(a.Consultations.Register().Rows, func(r consultations.Row) bool { return r.ID == id && r.IsEditable }) {
-		a.OpenEditor(id)
+var _ = shell.Handle(openPoll)
+
+// openPoll shows a consultation, or the editor of the user's own draft.
+func openPoll(env shell.Env, to route.Poll) {
+	isOwnDraft := slices.ContainsFunc(env.Consultations.Register().Rows, func(r consultations.Row) bool {
+		return r.ID == to.ID && r.IsEditable
+	})
+	if isOwnDraft && !to.IsSubmitted {
+		env.Shell.Go(route.PollEditor{ID: to.ID})
 		return
 	}
-	a.OpenPage(id)
-}
 
-// Edit replaces the page of a consultation, if it is on top, with its editor. An empty id starts a new draft.
-func (a *Area) Edit(id string) {
-	switch a.Shell.TopView().(type) {
-	case *shell.ConsoleView: // Open has chosen the editor
-		return
-	case *page:
-		a.Shell.Pop()
-	}
-	a.OpenEditor(id)
-}
-
-// OpenPage shows a consultation, even if the meeting list still has it as a draft.
-func (a *Area) OpenPage(id string) {
-	a.Device.OpenMeeting(id)
-	v := &page{Area: a, id: id, scroll: pane.NewScroll(), members: table.New(table.Column{})}
+	env.Device.OpenMeeting(to.ID)
+	v := &page{Env: env, id: to.ID, scroll: pane.NewScroll(), members: table.New(table.Column{})}
 	v.members.SetParentScroll(v.scroll)
-	a.Shell.Push(v)
+	env.Shell.Push(v)
+}
+
+// edit replaces the page of a consultation, if it is on top, with its editor. An empty id starts a new draft.
+func edit(env shell.Env, id string) {
+	if _, isPage := env.Shell.TopView().(*page); isPage {
+		env.Shell.Pop()
+	}
+	env.Shell.Go(route.PollEditor{ID: id})
 }
 
 // page shows one consultation, with the actions that the user has at its stage.
 type page struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
+	pageModel
 	id       string
-	view     consultations.View
 	official display.Section
-	uploads  []desk.Upload
 	form     *answerForm // nil unless the user is writing an answer
 	scroll   *widget.Scroll
 	members  *table.Table
+}
+
+type pageModel struct {
+	view              consultations.View
+	uploads           []desk.Upload
+	officialDocuments any
+	answer            answerModel
 }
 
 func (v *page) Title() string { return i18n.T("consultation.title") }
@@ -77,7 +82,7 @@ func (v *page) Close() { v.Device.LeaveMeeting(v.id) }
 func (v *page) Model() any {
 	hadAnswered := v.view.HasAnswered
 	v.view = v.Consultations.Consultation(v.id)
-	v.official = v.OfficialSection(v.id)
+	v.official = officialscreen.ConsultationSection(v.Env, v.id)
 	v.uploads = v.Consultations.AnswerUploads(v.id)
 	v.view.Documents = display.RoundDownloadProgress(v.view.Documents)
 	v.view.AnswerDocuments = display.RoundDownloadProgress(v.view.AnswerDocuments)
@@ -95,7 +100,9 @@ func (v *page) Model() any {
 		v.form = newAnswerForm(v, v.view.Answer)
 	}
 
-	return []any{v.view, v.official.Model, v.uploads, v.form.model(), i18n.CurrentLanguage()}
+	v.officialDocuments = v.official.Model
+	v.answer = v.form.model()
+	return v.pageModel
 }
 
 func (v *page) Draw() fyne.CanvasObject {
@@ -254,7 +261,7 @@ func (v *page) buildDocuments(titleKey string, documents []agenda.DocumentRow) (
 			Subtitle:    i18n.T("consultation.pages", d.PageCount),
 			ShowChevron: true,
 		}
-		out = append(out, widget.NewCard(data, func() { v.OpenDocument(v.id, d) }))
+		out = append(out, widget.NewCard(data, func() { v.Shell.Go(route.Document{Meeting: v.id, Row: d}) }))
 	}
 
 	return out
@@ -356,7 +363,7 @@ func (v *page) answerOpener(m consultations.Member) func() {
 	if len(m.Answer.Ballots)+len(m.LateAnswer.Ballots) == 0 && !managesMembers(v.view) {
 		return nil
 	}
-	return func() { v.Shell.Push(&memberPage{Area: v.Area, id: v.id, person: m.ID, scroll: pane.NewScroll()}) }
+	return func() { v.Shell.Push(&memberPage{Env: v.Env, id: v.id, person: m.ID, scroll: pane.NewScroll()}) }
 }
 
 func (v *page) membersTitle() string {

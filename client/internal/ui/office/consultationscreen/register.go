@@ -7,6 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -39,17 +40,7 @@ func secondaryText(text string) fyne.CanvasObject {
 	return widget.NewText(text, widget.StyleSecondary.Colored(theme.SecondaryTextColor))
 }
 
-// IsSecretaryOf reports whether the user is a secretary of a consultation. It need not be loaded.
-func (a *Area) IsSecretaryOf(id string) bool {
-	return slices.ContainsFunc(a.Consultations.Register().Rows, func(r consultations.Row) bool { return r.ID == id && r.IsSecretary })
-}
-
-// IsConsultation reports whether an ID is that of one of the user's consultations.
-func (a *Area) IsConsultation(id string) bool {
-	return slices.ContainsFunc(a.Consultations.Register().Rows, func(r consultations.Row) bool { return r.ID == id })
-}
-
-func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
+func buildCard(env shell.Env, r consultations.Row) fyne.CanvasObject {
 	stage := meeting.ConsultationStage(r.Stage)
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.MessageSquareText}, Title: r.Title, ShowChevron: true}
 	if stage != meeting.StageOpen || !r.NeedsAction {
@@ -83,27 +74,31 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.needs_answer"), widget.ChipWaiting))
 	}
 
-	return widget.NewCard(data, func() { a.Open(r.ID) })
+	return widget.NewCard(data, func() { env.Shell.Go(route.Poll{ID: r.ID}) })
 }
 
 // OpenRegister shows all of the user's consultations.
-func (a *Area) OpenRegister() {
-	v := &registerPage{Area: a, scroll: pane.NewScroll(), search: input.NewSearchField("consultation.search")}
-	v.table = a.Shell.NewRegister(v.Title(), a.Open)
-	v.search.OnChanged = func(string) { a.Shell.Update() }
-	v.search.OnCancelled = a.Shell.GoBack
-	a.Shell.Push(v)
+func OpenRegister(env shell.Env) {
+	v := &registerPage{Env: env, scroll: pane.NewScroll(), search: input.NewSearchField("consultation.search")}
+	v.table = env.Shell.NewRegister(v.Title(), func(id string) { env.Shell.Go(route.Poll{ID: id}) })
+	v.search.OnChanged = func(string) { env.Shell.Update() }
+	v.search.OnCancelled = env.Shell.GoBack
+	env.Shell.Push(v)
 }
 
 // registerPage lists consultations, with a search by title and a filter by stage.
 type registerPage struct {
-	shell.BaseView
-	*Area
-	register consultations.Register
-	filter   int // index into registerFilters
-	search   *input.TextField
-	scroll   *widget.Scroll
-	table    *table.Register
+	pane.BaseView
+	shell.Env
+	model  registerModel
+	search *input.TextField
+	scroll *widget.Scroll
+	table  *table.Register
+}
+
+type registerModel struct {
+	register consultations.Register // only the rows that pass the search and the filter
+	filter   int                    // index into registerFilters
 }
 
 var registerFilters = []struct {
@@ -120,21 +115,21 @@ var registerFilters = []struct {
 func (v *registerPage) Title() string { return i18n.T("place.opinions") }
 
 func (v *registerPage) Model() any {
-	v.register = v.Consultations.Register()
-	stages := registerFilters[v.filter].stages
-	v.register.Rows = slices.DeleteFunc(
-		text.FilterByName(v.register.Rows, v.search.Text(), func(r consultations.Row) string { return r.Title }),
+	v.model.register = v.Consultations.Register()
+	stages := registerFilters[v.model.filter].stages
+	v.model.register.Rows = slices.DeleteFunc(
+		text.FilterByName(v.model.register.Rows, v.search.Text(), func(r consultations.Row) string { return r.Title }),
 		func(r consultations.Row) bool {
 			return stages != nil && !slices.Contains(stages, meeting.ConsultationStage(r.Stage))
 		},
 	)
 
-	return []any{v.register, v.filter}
+	return v.model
 }
 
 // StartSearch implements shell.SearchShortcutHandler.
 func (v *registerPage) StartSearch() {
-	if v.Shell.ShowsTables() && len(v.register.Rows) > 0 {
+	if v.Shell.ShowsTables() && len(v.model.register.Rows) > 0 {
 		v.table.StartSearch()
 	} else {
 		v.Shell.Window.Canvas().Focus(v.search.Focusable())
@@ -142,13 +137,13 @@ func (v *registerPage) StartSearch() {
 }
 
 func (v *registerPage) Draw() fyne.CanvasObject {
-	h := widget.PageHeader{Title: v.Title(), SelectedTab: v.filter, OnTab: func(i int) {
-		v.filter = i
+	h := widget.PageHeader{Title: v.Title(), SelectedTab: v.model.filter, OnTab: func(i int) {
+		v.model.filter = i
 		v.Shell.Update()
 	}}
-	if v.register.CanCreate && v.OpenEditor != nil {
+	if v.model.register.CanCreate {
 		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.new"), widget.ButtonFilled, func() {
-			v.OpenEditor("")
+			v.Shell.Go(route.PollEditor{ID: ""})
 		}).WithIcon(icons.Plus))
 	}
 
@@ -156,23 +151,23 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 		h.Tabs = append(h.Tabs, i18n.T(f.labelKey))
 	}
 
-	if !v.register.CanCreate {
+	if !v.model.register.CanCreate {
 		h.Tabs = h.Tabs[:len(h.Tabs)-1]
 	}
 
 	objects := []fyne.CanvasObject{v.search}
-	rows := v.register.Rows
+	rows := v.model.register.Rows
 	if v.Shell.ShowsTables() {
 		objects = nil // the table has its own search
 	}
 
 	if v.Shell.ShowsTables() && len(rows) > 0 {
 		v.table.Set(pollTable(rows))
-		return v.Shell.TablePage(h, v.register.Status, v.table)
+		return v.Shell.TablePage(h, v.model.register.Status, v.table)
 	}
 
 	for _, r := range rows[:min(len(rows), maxRegisterRows)] {
-		objects = append(objects, v.buildCard(r))
+		objects = append(objects, buildCard(v.Env, r))
 	}
 
 	switch {
@@ -187,7 +182,7 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 		objects = append(objects, secondaryText(i18n.T("consultation.more", len(rows)-maxRegisterRows)))
 	}
 
-	return v.Shell.ListPage(h, v.register.Status, v.scroll, objects...)
+	return v.Shell.ListPage(h, v.model.register.Status, v.scroll, objects...)
 }
 
 func pollTable(polls []consultations.Row) ([]table.Column, []table.Row) {

@@ -5,6 +5,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/office/library"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -16,23 +17,25 @@ import (
 
 // copyPage lets the user choose the folder to which a file is copied or moved.
 type copyPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	source  library.Source
 	isMove  bool
 	shelves [2]library.Shelf
 	scroll  *widget.Scroll
 }
 
-// OpenCopy lets the user copy a file, such as issued minutes, to a folder that they may edit.
-func (a *Area) OpenCopy(source library.Source) {
-	a.Library.Open()
-	a.Shell.Push(&copyPage{Area: a, source: source, scroll: pane.NewScroll()})
+var _ = shell.Handle(openCopy)
+
+// openCopy lets the user copy a file, such as issued minutes, to a folder that they may edit.
+func openCopy(env shell.Env, r route.LibraryCopy) {
+	env.Library.Open()
+	env.Shell.Push(&copyPage{Env: env, source: r.Source, scroll: pane.NewScroll()})
 }
 
 func (v *copyPage) Model() any {
-	v.shelves[0], v.shelves[1] = v.Library.Shelves()
-	return []any{withRoundedProgress(v.shelves[0]), withRoundedProgress(v.shelves[1])}
+	v.shelves = loadShelves(v.Env)
+	return v.shelves
 }
 
 func (v *copyPage) Title() string { return i18n.T("library.choose_folder") }
@@ -60,14 +63,14 @@ func (v *copyPage) Draw() fyne.CanvasObject {
 			objects = append(objects, widget.NewCard(data, func() { v.copyTo(library.Place{MeetingID: s.ID, Item: f.ID}) }))
 		}
 
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, v.newFolderButton(s, "")))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, newFolderButton(v.Env, s, "")))
 	}
 
 	if len(objects) == 0 {
 		objects = append(objects, emptyShelfState(v.shelves[1]))
 	}
 
-	return v.layout(v.Title(), v.shelves[0].Status, v.scroll, objects...)
+	return layout(v.Env, v.Title(), v.shelves[0].Status, v.scroll, objects...)
 }
 
 func (v *copyPage) copyTo(to library.Place) {
@@ -75,7 +78,7 @@ func (v *copyPage) copyTo(to library.Place) {
 		var err error
 		messageKey := "library.copied"
 		if v.isMove {
-			err = v.Commands.Submit(v.source.MeetingID, meeting.MoveDocument{Item: v.source.Item, Document: v.source.Document, To: to.Item})
+			err = v.Device.Submit(v.source.MeetingID, meeting.MoveDocument{Item: v.source.Item, Document: v.source.Document, To: to.Item})
 			messageKey = "library.moved"
 		} else {
 			_, err = v.Library.Copy(v.source, to)

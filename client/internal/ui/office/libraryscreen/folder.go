@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/library"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -20,10 +21,19 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
+// OpenFolder shows the documents of a folder.
+func OpenFolder(env shell.Env, shelfID string, folder meeting.ItemID) {
+	v := &folderPage{Env: env, place: library.Place{MeetingID: shelfID, Item: folder}, scroll: pane.NewScroll()}
+	v.register = env.Shell.NewRegister(display.ShelfTitle(shelf(env, shelfID).IsPrivate), v.openRow)
+	v.register.Empty = emptyFolderState
+	v.register.Table.Menu = v.rowMenu
+	env.Shell.Push(v)
+}
+
 // folderPage lists the subfolders and documents of a folder. A table has menus that change them; a list has buttons in edit mode.
 type folderPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	place    library.Place
 	data     folderModel
 	scroll   *widget.Scroll
@@ -37,7 +47,7 @@ type folderModel struct {
 }
 
 func (v *folderPage) Model() any {
-	v.data.Shelf = v.shelf(v.place.MeetingID)
+	v.data.Shelf = shelf(v.Env, v.place.MeetingID)
 	model := v.data
 	model.Shelf = withRoundedProgress(model.Shelf)
 	return model
@@ -49,7 +59,7 @@ func (v *folderPage) Draw() fyne.CanvasObject {
 	s := v.data.Shelf
 	f, ok := s.Folder(v.place.Item)
 	if !ok {
-		return v.layout(v.Title(), s.Status, v.scroll, widget.EmptyState(icons.Lock, i18n.T("library.folder_gone"), "", nil))
+		return layout(v.Env, v.Title(), s.Status, v.scroll, widget.EmptyState(icons.Lock, i18n.T("library.folder_gone"), "", nil))
 	}
 	if v.Shell.ShowsTables() {
 		return v.drawTable(f)
@@ -61,11 +71,11 @@ func (v *folderPage) Draw() fyne.CanvasObject {
 	}
 
 	objects = slices.Concat(objects, v.controls(f), v.uploadRows(f))
-	subfolders := v.folderCards(s, f.ID)
+	subfolders := folderCards(v.Env, s, f.ID)
 
 	objects = append(objects, subfolders...)
 	for _, d := range f.Documents {
-		objects = append(objects, display.DocumentCard(d, f.KeptOffline, func() { v.OpenDocument(s.ID, d) }))
+		objects = append(objects, display.DocumentCard(d, f.KeptOffline, func() { v.Shell.Go(route.Document{Meeting: s.ID, Row: d}) }))
 		if v.data.IsEditing && s.CanEdit {
 			buttons := widget.NewWrappingRow(8)
 			for _, a := range v.documentActions(d) {
@@ -96,14 +106,14 @@ func (v *folderPage) uploadRows(f library.Folder) (out []fyne.CanvasObject) {
 		out = append(out, widget.NewBanner(widget.BannerError, v.data.Problem, "", nil))
 	}
 	for _, u := range f.Uploads {
-		out = append(out, display.UploadRow(v.Shell, u, v.Documents.CancelUpload, v.Documents.RetryUpload))
+		out = append(out, display.UploadRow(v.Shell, u, v.MeetingAdmin.CancelUpload, v.MeetingAdmin.RetryUpload))
 	}
 	return out
 }
 
 func (v *folderPage) headerActions() (buttons []fyne.CanvasObject) {
 	s := v.data.Shelf
-	if s.CanEdit && v.Shell.Options.PickFiles != nil {
+	if s.CanEdit {
 		add := widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonFilled, func() { v.upload("") }).WithIcon(icons.Upload)
 		add.SetEnabled(s.CanUpload)
 		buttons = append(buttons, add)
@@ -157,13 +167,14 @@ func action(icon icons.Name, labelKey string, run func()) widget.MenuItem {
 
 func (v *folderPage) folderActions(f library.Folder) []widget.MenuItem {
 	s := v.data.Shelf
-	actions := []widget.MenuItem{action(icons.Settings, "library.edit_folder", func() { v.openFolderForm(s, f) })}
+	actions := []widget.MenuItem{action(icons.Settings, "library.edit_folder", func() { openFolderForm(v.Env, s, f) })}
 	if f.Parent == "" {
-		actions = append(actions, action(icons.Plus, "library.new_folder", func() { v.openFolderForm(s, library.Folder{Parent: f.ID}) }))
+		addFolder := func() { openFolderForm(v.Env, s, library.Folder{Parent: f.ID}) }
+		actions = append(actions, action(icons.Plus, "library.new_folder", addFolder))
 	}
 
 	return append(actions, action(icons.Trash2, "library.remove_folder", func() {
-		err := v.Commands.Submit(s.ID, meeting.RemoveItem{ID: f.ID})
+		err := v.Device.Submit(s.ID, meeting.RemoveItem{ID: f.ID})
 		if err == nil {
 			v.Shell.Pop()
 		}
@@ -175,8 +186,8 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 	shelfID := v.place.MeetingID
 	actions := []widget.MenuItem{
 		action(icons.Pencil, "library.rename", func() {
-			v.Shell.Push(newTitleForm(v.Area, "library.rename", d.Title, func(title string) error {
-				return v.Commands.Submit(shelfID, meeting.RetitleDocument{
+			v.Shell.Push(newTitleForm(v.Env, "library.rename", d.Title, func(title string) error {
+				return v.Device.Submit(shelfID, meeting.RetitleDocument{
 					Item:     d.Item,
 					Document: d.ID,
 					Title:    title,
@@ -184,17 +195,19 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 				})
 			}))
 		}),
-		action(icons.Copy, "library.copy", func() { v.OpenCopy(library.Source{Place: v.place, Document: d.ID}) }),
+		action(icons.Copy, "library.copy", func() {
+			v.Shell.Go(route.LibraryCopy{Source: library.Source{Place: v.place, Document: d.ID}})
+		}),
 		action(icons.FolderOpen, "library.move", func() {
 			v.Shell.Push(&copyPage{
-				Area:   v.Area,
+				Env:    v.Env,
 				source: library.Source{Place: v.place, Document: d.ID},
 				isMove: true,
 				scroll: pane.NewScroll(),
 			})
 		}),
 	}
-	if v.data.Shelf.CanUpload && v.Shell.Options.PickFiles != nil {
+	if v.data.Shelf.CanUpload {
 		actions = append(actions, action(icons.Upload, "library.replace", func() { v.upload(d.ID) }))
 	}
 
@@ -207,7 +220,7 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 			Destructive: true,
 		},
 			func() {
-				v.Shell.ShowCommandResult(v.Commands.Submit(shelfID, meeting.RemoveDocument{Item: d.Item, Document: d.ID}))
+				v.Shell.ShowCommandResult(v.Device.Submit(shelfID, meeting.RemoveDocument{Item: d.Item, Document: d.ID}))
 			})
 	}))
 }
@@ -215,10 +228,10 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 // upload lets the user pick files and uploads those that fit on the shelf. If replaced is not empty, the only file
 // becomes a new version of that document.
 func (v *folderPage) upload(replaced meeting.DocumentID) {
-	v.Shell.Options.PickFiles(replaced == "", func(files []desk.File) {
+	v.Shell.Files.Pick(replaced == "", func(files []desk.File) {
 		v.data.Problem = ""
 		for _, f := range files {
-			switch s := v.shelf(v.place.MeetingID); {
+			switch s := shelf(v.Env, v.place.MeetingID); {
 			case f.Size > s.FreeBytes():
 				v.data.Problem = i18n.Join("\n", v.data.Problem,
 					i18n.T(
@@ -229,9 +242,9 @@ func (v *folderPage) upload(replaced meeting.DocumentID) {
 						i18n.FormatFileSize(s.QuotaBytes),
 					))
 			case replaced != "":
-				v.Documents.ReplaceFile(s.ID, v.place.Item, replaced, f)
+				v.MeetingAdmin.ReplaceFile(s.ID, v.place.Item, replaced, f)
 			default:
-				v.Documents.AttachFile(s.ID, v.place.Item, f)
+				v.MeetingAdmin.AttachFile(s.ID, v.place.Item, f)
 			}
 		}
 

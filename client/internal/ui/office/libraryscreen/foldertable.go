@@ -11,6 +11,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/library"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -128,9 +129,9 @@ func (v *folderPage) document(rowID string) (agenda.DocumentRow, bool) {
 
 func (v *folderPage) openRow(id string) {
 	if folder, ok := strings.CutPrefix(id, subfolderPrefix); ok {
-		v.OpenFolder(v.place.MeetingID, meeting.ItemID(folder))
+		OpenFolder(v.Env, v.place.MeetingID, meeting.ItemID(folder))
 	} else if d, ok := v.document(id); ok {
-		v.OpenDocument(v.place.MeetingID, d)
+		v.Shell.Go(route.Document{Meeting: v.place.MeetingID, Row: d})
 	}
 }
 

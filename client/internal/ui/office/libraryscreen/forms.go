@@ -22,46 +22,46 @@ import (
 
 // titleForm asks for the title of a folder or document.
 type titleForm struct {
-	shell.PanelView
+	pane.PanelView
 	shell.TextFieldWithDraft // without a draft, because a title is short
-	*Area
+	shell.Env
 	titleKey string
 	save     func(title string) error
 	audience *audiencePicker // nil if there is no audience to choose
 	scroll   *widget.Scroll
 }
 
-func newTitleForm(a *Area, titleKey, title string, save func(title string) error) *titleForm {
-	v := &titleForm{Area: a, titleKey: titleKey, save: save, scroll: pane.NewScroll()}
+func newTitleForm(env shell.Env, titleKey, title string, save func(title string) error) *titleForm {
+	v := &titleForm{Env: env, titleKey: titleKey, save: save, scroll: pane.NewScroll()}
 	v.Field = input.NewTextField(i18n.T("library.name"), "")
 	v.Field.SetText(title)
 	v.Field.OnSubmitted = func(string) { v.submit() }
-	v.Field.OnCancelled = a.Shell.Pop
+	v.Field.OnCancelled = env.Shell.Pop
 	return v
 }
 
 // openFolderForm opens the form that changes a folder, or adds it if its ID is empty.
-func (a *Area) openFolderForm(s library.Shelf, f library.Folder) {
+func openFolderForm(env shell.Env, s library.Shelf, f library.Folder) {
 	titleKey := "library.edit_folder"
 	if f.ID == "" {
 		titleKey = "library.new_folder"
 	}
 
-	v := newTitleForm(a, titleKey, f.Title, nil)
+	v := newTitleForm(env, titleKey, f.Title, nil)
 	if !s.IsPrivate && f.Parent == "" {
-		v.audience = newAudiencePicker(a, f.Audience)
+		v.audience = newAudiencePicker(env, f.Audience)
 	}
 
 	v.save = func(title string) error {
 		if f.ID == "" {
-			_, err := a.Library.AddFolder(s.ID, f.Parent, title, v.audience.value())
+			_, err := env.Library.AddFolder(s.ID, f.Parent, title, v.audience.value())
 			return err
 		}
 
 		// Change the audience first, so that a new title does not reach those who lose access.
 		if v.audience != nil && v.audience.isChanged {
 			audience := v.audience.value()
-			err := a.Commands.Submit(meeting.SharedShelfID, meeting.SetAudience{
+			err := env.Device.Submit(meeting.SharedShelfID, meeting.SetAudience{
 				ID:         f.ID,
 				Restricted: audience.Restricted,
 				Audience:   audience.People,
@@ -71,16 +71,16 @@ func (a *Area) openFolderForm(s library.Shelf, f library.Folder) {
 			}
 		}
 
-		return a.Commands.Submit(s.ID, meeting.ChangeItem{ID: f.ID, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: title}})
+		return env.Device.Submit(s.ID, meeting.ChangeItem{ID: f.ID, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: title}})
 	}
 
-	a.Shell.Push(v)
+	env.Shell.Push(v)
 	if f.ID == "" {
-		a.Shell.Window.Canvas().Focus(v.Field.Focusable())
+		env.Shell.Window.Canvas().Focus(v.Field.Focusable())
 	}
 }
 
-func (v *titleForm) Model() any { return i18n.CurrentLanguage() }
+func (v *titleForm) Model() any { return nil }
 
 func (v *titleForm) Title() string { return i18n.T(v.titleKey) }
 
@@ -117,9 +117,9 @@ type audiencePicker struct {
 	isChanged  bool
 }
 
-func newAudiencePicker(a *Area, original library.Audience) *audiencePicker {
+func newAudiencePicker(env shell.Env, original library.Audience) *audiencePicker {
 	p := &audiencePicker{
-		shell:      a.Shell,
+		shell:      env.Shell,
 		restricted: original.Restricted,
 		selected:   map[meeting.PersonID]bool{},
 		query:      input.NewSearchField("library.find_person"),
@@ -130,7 +130,7 @@ func newAudiencePicker(a *Area, original library.Audience) *audiencePicker {
 	}
 
 	var all, others []device.PersonRow
-	all, p.groups = a.Library.AudienceChoices()
+	all, p.groups = env.Library.AudienceChoices()
 	for _, person := range all {
 		if p.selected[person.ID] {
 			p.people = append(p.people, person)
@@ -140,7 +140,7 @@ func newAudiencePicker(a *Area, original library.Audience) *audiencePicker {
 	}
 
 	p.people = append(p.people, others...)
-	p.query.OnChanged = func(string) { a.Shell.Redraw() }
+	p.query.OnChanged = func(string) { env.Shell.Redraw() }
 	return p
 }
 

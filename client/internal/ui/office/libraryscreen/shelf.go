@@ -10,8 +10,10 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/library"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -19,21 +21,51 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
+// Open shows the folders of a shelf.
+func Open(env shell.Env, shelfID string) {
+	env.Library.Open()
+	v := &Page{Env: env, ShelfID: shelfID, scroll: pane.NewScroll()}
+	v.register = env.Shell.NewRegister(v.Title(), v.openRow)
+	env.Shell.Push(v)
+}
+
 // Page lists the top-level folders of the shared shelf or of the private one.
 type Page struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	// ShelfID is the meeting ID of the shelf that is shown.
 	ShelfID  string
-	shelves  [2]library.Shelf // shared, private
+	model    shelvesModel
 	scroll   *widget.Scroll
 	register *table.Register
 }
 
-// Model implements shell.View.
+type shelvesModel struct {
+	shelves [2]library.Shelf
+	shown   int // index in shelves
+}
+
+// Model implements pane.View.
 func (v *Page) Model() any {
-	v.shelves[0], v.shelves[1] = v.Library.Shelves()
-	return []any{v.ShelfID, withRoundedProgress(v.shelves[0]), withRoundedProgress(v.shelves[1])}
+	shelves := loadShelves(v.Env)
+	shown := slices.IndexFunc(shelves[:], func(s library.Shelf) bool { return s.ID == v.ShelfID })
+	v.model = shelvesModel{shelves: shelves, shown: max(shown, 0)}
+	return v.model
+}
+
+// shelf returns the shelf with the given ID.
+func shelf(env shell.Env, id string) library.Shelf {
+	shared, private := env.Library.Shelves()
+	if id == shared.ID {
+		return shared
+	}
+	return private
+}
+
+// loadShelves returns the shared and the private shelf for a model.
+func loadShelves(env shell.Env) [2]library.Shelf {
+	shared, private := env.Library.Shelves()
+	return [2]library.Shelf{withRoundedProgress(shared), withRoundedProgress(private)}
 }
 
 // withRoundedProgress returns a shelf for a view's model, so that the view is not redrawn for every step of a download
@@ -52,23 +84,23 @@ func withRoundedProgress(s library.Shelf) library.Shelf {
 	return s
 }
 
-// Title implements shell.View.
+// Title implements pane.View.
 func (v *Page) Title() string { return i18n.T("library.title") }
 
 // StartSearch implements shell.SearchShortcutHandler.
 func (v *Page) StartSearch() {
-	if len(v.shelf(v.ShelfID).Folders) > 0 {
-		v.OpenSearch(v.ShelfID)
+	if len(shelf(v.Env, v.ShelfID).Folders) > 0 {
+		v.Shell.Go(route.DocumentSearch{Meeting: v.ShelfID})
 	}
 }
 
-// Draw implements shell.View.
+// Draw implements pane.View.
 func (v *Page) Draw() fyne.CanvasObject {
-	at := max(slices.IndexFunc(v.shelves[:], func(s library.Shelf) bool { return s.ID == v.ShelfID }), 0)
-	s := v.shelves[at]
+	at := v.model.shown
+	s := v.model.shelves[at]
 	h := widget.PageHeader{Title: v.Title(), Tabs: []string{display.ShelfTitle(false), display.ShelfTitle(true)}, SelectedTab: at}
 	h.OnTab = func(i int) {
-		v.ShelfID = v.shelves[i].ID
+		v.ShelfID = v.model.shelves[i].ID
 		v.Shell.Update()
 	}
 
@@ -76,7 +108,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 		h.Actions = append(h.Actions, widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search))
 	}
 	if s.CanEdit {
-		h.Actions = append(h.Actions, v.newFolderButton(s, ""))
+		h.Actions = append(h.Actions, newFolderButton(v.Env, s, ""))
 	}
 
 	if v.Shell.ShowsTables() && len(s.Folders) > 0 {
@@ -84,7 +116,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 		return v.Shell.TablePage(h, s.Status, v.register)
 	}
 
-	objects := v.folderCards(s, "")
+	objects := folderCards(v.Env, s, "")
 	switch {
 	case len(s.Folders) == 0:
 		objects = append(objects, emptyShelfState(s))
@@ -111,14 +143,14 @@ func emptyShelfState(s library.Shelf) fyne.CanvasObject {
 	return widget.EmptyState(icons.BookOpen, i18n.T("library.no_folders"), i18n.T("library.shared_help"), nil)
 }
 
-func (a *Area) newFolderButton(s library.Shelf, parent meeting.ItemID) fyne.CanvasObject {
+func newFolderButton(env shell.Env, s library.Shelf, parent meeting.ItemID) fyne.CanvasObject {
 	return widget.NewButton(i18n.T("library.new_folder"), widget.ButtonTinted, func() {
-		a.openFolderForm(s, library.Folder{Parent: parent})
+		openFolderForm(env, s, library.Folder{Parent: parent})
 	}).WithIcon(icons.Plus)
 }
 
 // folderCards returns a card for each folder with the given parent.
-func (a *Area) folderCards(s library.Shelf, parent meeting.ItemID) (out []fyne.CanvasObject) {
+func folderCards(env shell.Env, s library.Shelf, parent meeting.ItemID) (out []fyne.CanvasObject) {
 	for _, f := range s.Folders {
 		if f.Parent != parent {
 			continue
@@ -144,7 +176,7 @@ func (a *Area) folderCards(s library.Shelf, parent meeting.ItemID) (out []fyne.C
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("library.keep"), widget.ChipNeutral).WithIcon(icons.Download))
 		}
 
-		out = append(out, widget.NewCard(data, func() { a.OpenFolder(s.ID, f.ID) }))
+		out = append(out, widget.NewCard(data, func() { OpenFolder(env, s.ID, f.ID) }))
 	}
 
 	return out
@@ -161,7 +193,7 @@ func (v *Page) shelfTable(s library.Shelf) (columns []table.Column, rows []table
 			Text:    s.Path(f),
 			Icon:    icons.FolderOpen,
 			Color:   theme.AccentColor,
-			OnPress: func() { v.OpenFolder(s.ID, f.ID) },
+			OnPress: func() { OpenFolder(v.Env, s.ID, f.ID) },
 		}
 		if f.Audience.Restricted {
 			folder.Icon = icons.Lock
@@ -194,10 +226,15 @@ func (v *Page) shelfTable(s library.Shelf) (columns []table.Column, rows []table
 
 func (v *Page) openRow(id string) {
 	folderID, document, _ := strings.Cut(id, "/")
-	f, _ := v.shelf(v.ShelfID).Folder(meeting.ItemID(folderID))
+	f, _ := shelf(v.Env, v.ShelfID).Folder(meeting.ItemID(folderID))
 	if at := slices.IndexFunc(f.Documents, func(d agenda.DocumentRow) bool { return string(d.ID) == document }); at >= 0 {
-		v.OpenDocument(v.ShelfID, f.Documents[at])
+		v.Shell.Go(route.Document{Meeting: v.ShelfID, Row: f.Documents[at]})
 	} else {
-		v.OpenFolder(v.ShelfID, f.ID)
+		OpenFolder(v.Env, v.ShelfID, f.ID)
 	}
+}
+
+// layout returns a page whose header has only a title.
+func layout(env shell.Env, title string, status agenda.Status, scroll *widget.Scroll, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	return env.Shell.ListPage(widget.PageHeader{Title: title}, status, scroll, objects...)
 }

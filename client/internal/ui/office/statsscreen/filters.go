@@ -37,7 +37,7 @@ func formatPeriod(p org.Period) string { return datefmt.Day(p.From) + " - " + da
 
 // scopeFilter returns the choice of a body or a hosting unit, or nil if the room has neither.
 func (s *Screen) scopeFilter() *input.DropDown {
-	structure := s.service.Org().Room.Org
+	structure := s.structure
 	period := s.query.Period
 	options := input.MenuLabels(i18n.T("stats.all"))
 	queries := []protocol.StatisticsQuery{{Period: period}}
@@ -69,7 +69,7 @@ func (s *Screen) periodFilter() fyne.CanvasObject {
 	var periods []org.Period
 	var options []input.MenuOption
 	for _, p := range presetPeriods {
-		period := calendarPeriod(s.host.Now(), p.months, p.offset)
+		period := calendarPeriod(time.Now(), p.months, p.offset)
 		periods = append(periods, period)
 		options = append(options, input.MenuOption{Label: i18n.T(p.labelKey), Detail: formatPeriod(period)})
 	}
@@ -77,7 +77,7 @@ func (s *Screen) periodFilter() fyne.CanvasObject {
 	options = append(options, input.MenuOption{Label: i18n.T("stats.other_period")})
 	field := input.NewDropDown("", options, slices.Index(periods, s.query.Period), func(i int) {
 		if i == len(periods) {
-			s.redraw() // restores the selection, in case the user leaves the form
+			s.env.Shell.Redraw() // restores the selection, in case the user leaves the form
 			s.openPeriodForm()
 			return
 		}

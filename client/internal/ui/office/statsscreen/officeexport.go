@@ -3,6 +3,7 @@ package statsscreen
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -13,15 +14,19 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// OpenOfficeExport explains the export, and shows the requests for a second person's approval.
-func (s *Screen) OpenOfficeExport() {
+// openOfficeExport explains the export, and shows the requests for a second person's approval.
+func (s *Screen) openOfficeExport() {
 	s.approvals.Load(s.host, protocol.ListExportApprovals.At(), nil)
-	s.host.PushPanel(func() (any, bool) { return s.approvals.Revision, true }, s.buildApprovals)
+	s.host.Push(&pane.Page{
+		IsPanel: true,
+		Load:    func() (any, bool) { return s.approvals.Revision, true },
+		Build:   s.buildApprovals,
+	})
 }
 
 func (s *Screen) buildApprovals() fyne.CanvasObject {
 	all := s.approvals.Value
-	me := s.callbacks.CurrentUser()
+	me := s.me
 	objects := append(s.approvals.Status(), widget.NewText(i18n.T("export.whole_office_help"), widget.StyleBody))
 	var own protocol.ExportApproval
 
@@ -39,14 +44,14 @@ func (s *Screen) buildApprovals() fyne.CanvasObject {
 	var footer fyne.CanvasObject
 	switch {
 	case !s.approvals.IsLoaded: // the next step is not known yet
-	case !me.IsSecretary() || s.callbacks.OpenOfficeExport == nil:
+	case !me.IsSecretary():
 		if len(all.Requests) == 0 {
 			objects = append(objects, widget.NewText(i18n.T("office_export.no_requests"), widget.StyleSecondary))
 		}
 	case !all.SecondPerson || own.ApprovedBy != "":
 		footer = widget.DialogButtons(widget.NewButton(i18n.T("office_export.continue"), widget.ButtonFilled, func() {
 			s.host.Back()
-			s.callbacks.OpenOfficeExport()
+			s.env.Shell.Go(route.OfficeExport{})
 		}))
 	case own.RequestedBy == "":
 		footer = widget.DialogButtons(s.sendButton("office_export.request", widget.ButtonFilled, protocol.RequestExportApproval.At()))
@@ -56,7 +61,7 @@ func (s *Screen) buildApprovals() fyne.CanvasObject {
 }
 
 func (s *Screen) buildRequest(r protocol.ExportApproval, me roster.Person) fyne.CanvasObject {
-	people := s.service.Org().Room.People
+	people := s.env.RoomAdmin.Org().Room.People
 	state := i18n.T("office_export.waiting")
 
 	buttons := widget.NewWrappingRow(8)

@@ -3,62 +3,61 @@
 package statsscreen
 
 import (
+	"time"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
-// Service is implemented by admin.RoomService.
-type Service interface{ Org() admin.OrgView }
-
-// Callbacks connect the screen to its window.
-type Callbacks struct {
-	// Header and IsCompact are the methods of shell.Shell.
-	Header    func(widget.PageHeader) fyne.CanvasObject
-	IsCompact func() bool
-	// CurrentUser returns the person who is signed in.
-	CurrentUser func() roster.Person
-	// Save is pane.Host.Save. OpenOfficeExport opens the page that downloads the office's content. Both may be nil.
-	Save             func(name string, data []byte, done func(error))
-	OpenOfficeExport func()
-}
+var _ = shell.Handle(func(env shell.Env, r route.Statistics) {
+	env.Shell.EnterPlace(shell.PlaceStatistics, func() {
+		s := newScreen(env)
+		env.Shell.Push(s)
+		s.fetch()
+		if r.Section == "export" {
+			s.openOfficeExport()
+		}
+	})
+})
 
 // Screen shows the statistics of a period. All methods must be called on the main goroutine.
 type Screen struct {
-	host      *pane.Host
-	service   Service
-	callbacks Callbacks
-	component *pane.Component
-	scroll    *widget.Scroll
-	tables    []*table.Table // one for each of tabs, so that each keeps its order
+	pane.BaseView
+	model
+	env    shell.Env
+	host   *pane.Host
+	scroll *widget.Scroll
+	tables []*table.Table // one for each of tabs, so that each keeps its order
 
-	query     protocol.StatisticsQuery
-	tab       int
 	figures   pane.Remote[protocol.Statistics]
 	approvals pane.Remote[protocol.ExportApprovals]
-	saveErr   error
-	isSaving  bool
-	version   int // increases whenever the page must be rebuilt
 }
 
-// New creates the screen, which starts with the current year. The caller must call Close.
-func New(stack *pane.Stack, server pane.Sender, service Service, callbacks Callbacks) *Screen {
-	s := &Screen{
-		service:   service,
-		callbacks: callbacks,
-		component: pane.NewSpaceFillingComponent(),
-		scroll:    pane.NewScroll(),
-	}
+type model struct {
+	me        roster.Person
+	structure org.State
+	query     protocol.StatisticsQuery
+	tab       int
+	revision  int // of figures
+	saveErr   error
+	isSaving  bool
+}
 
+// newScreen creates the screen, which starts with the current year.
+func newScreen(env shell.Env) *Screen {
+	s := &Screen{env: env, host: env.Shell.NewHost(), scroll: pane.NewScroll()}
 	for range tabs {
 		t := table.New(table.Column{})
 		t.IsSortable = true
@@ -66,30 +65,26 @@ func New(stack *pane.Stack, server pane.Sender, service Service, callbacks Callb
 		s.tables = append(s.tables, t)
 	}
 
-	s.host = pane.NewHost(server, nil, s.Refresh)
-	s.host.Stack = stack
-	s.host.Save = callbacks.Save
-	stack.SetBase(s.component.Object)
-	s.query.Period = calendarPeriod(s.host.Now(), monthsPerYear, 0)
-	s.fetch()
-
+	s.query.Period = calendarPeriod(time.Now(), monthsPerYear, 0)
 	return s
 }
 
 // Close makes the screen ignore server responses that arrive afterwards.
 func (s *Screen) Close() { s.host.Close() }
 
-// Refresh applies a change of language, theme or window.
-func (s *Screen) Refresh() {
-	model := []any{s.version, s.figures.Revision, s.callbacks.IsCompact(), theme.Color(theme.Foreground)}
-	s.component.RebuildIfChanged(model, func() fyne.CanvasObject { return pane.NewResponsive(s.build) })
-	s.host.Stack.Refresh()
+// Title implements pane.View.
+func (*Screen) Title() string { return i18n.T("stats.title") }
+
+// Model implements pane.View.
+func (s *Screen) Model() any {
+	s.me = s.env.Device.SessionView().Me
+	s.structure = s.env.RoomAdmin.Org().Room.Org
+	s.revision = s.figures.Revision
+	return s.model
 }
 
-func (s *Screen) redraw() {
-	s.version++
-	s.Refresh()
-}
+// Draw implements pane.View.
+func (s *Screen) Draw() fyne.CanvasObject { return pane.NewResponsive(s.build) }
 
 // fetch loads the figures for the current query. It hides the old ones, which would not match the filters.
 func (s *Screen) fetch() {
@@ -111,12 +106,12 @@ func (s *Screen) save(format string) {
 	finish := func(err error) {
 		s.isSaving = false
 		s.saveErr = err
-		s.redraw()
+		s.host.Refresh()
 	}
 
 	s.isSaving = true
 	s.saveErr = nil
-	s.redraw()
+	s.host.Refresh()
 
 	pane.Fetch(s.host, withQuery(protocol.ExportStatistics.At(), s.query).Query("format", format), func(file protocol.File, err error) {
 		finish(err)
@@ -138,10 +133,7 @@ func (s *Screen) build(isWide bool) fyne.CanvasObject {
 		fitHeader = isWide && scope.NaturalWidth() <= theme.Scaled(maxScopeWidthInHeader)
 	}
 
-	if s.host.Save != nil {
-		controls = append(controls, s.exportButton())
-	}
-
+	controls = append(controls, s.exportButton())
 	if fitHeader {
 		header.Actions = controls
 	} else {
@@ -172,16 +164,16 @@ func (s *Screen) build(isWide bool) fyne.CanvasObject {
 	}
 
 	pane.SetScrollContent(s.scroll, widget.WithPadding(20, theme.Gap, widget.Column(theme.Gap, objects...)))
-	return widget.NewTopMiddleBottomLayout(s.callbacks.Header(header), widget.WithNotices(s.scroll, notice), nil)
+	return widget.NewTopMiddleBottomLayout(s.env.Shell.Header(header), widget.WithNotices(s.scroll, notice), nil)
 }
 
 // lastYearButton returns nil unless the period is the current year, which has no figures in its first weeks.
 func (s *Screen) lastYearButton() *widget.Button {
-	if s.query.Period != calendarPeriod(s.host.Now(), monthsPerYear, 0) {
+	if s.query.Period != calendarPeriod(time.Now(), monthsPerYear, 0) {
 		return nil
 	}
 	return widget.NewButton(i18n.T("stats.last_year"), widget.ButtonTinted, func() {
-		s.query.Period = calendarPeriod(s.host.Now(), monthsPerYear, -1)
+		s.query.Period = calendarPeriod(time.Now(), monthsPerYear, -1)
 		s.fetch()
 	})
 }
@@ -202,7 +194,7 @@ func (s *Screen) tablePanel(f *protocol.Statistics) fyne.CanvasObject {
 
 	return widget.NewTightPanel(widget.Column(0, widget.NewTabs(labels, s.tab, func(i int) {
 		s.tab = i
-		s.redraw()
+		s.host.Refresh()
 	}), body))
 }
 
@@ -218,15 +210,18 @@ func (s *Screen) exportButton() (export *widget.Button) {
 
 func (s *Screen) menu() []widget.MenuItem {
 	items := []widget.MenuItem{{Icon: icons.Info, Label: i18n.T("stats.method"), Run: func() {
-		s.host.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
-			return pane.PageLayout(i18n.T("stats.method"), s.host.Back, nil,
-				pane.ScrollColumn(pane.Paragraphs(i18n.T("stats.method_help"), widget.StyleBody)))
+		s.host.Push(&pane.Page{
+			IsPanel: true,
+			Build: func() fyne.CanvasObject {
+				return pane.PageLayout(i18n.T("stats.method"), s.host.Back, nil,
+					pane.ScrollColumn(pane.Paragraphs(i18n.T("stats.method_help"), widget.StyleBody)))
+			},
 		})
 	}}}
-	if me := s.callbacks.CurrentUser(); me.IsSecretary() && s.callbacks.OpenOfficeExport != nil {
-		items = append(items, widget.MenuItem{Icon: icons.Download, Label: i18n.T("export.whole_office"), Run: s.OpenOfficeExport})
-	} else if me.Has(roster.Leader) {
-		items = append(items, widget.MenuItem{Icon: icons.Check, Label: i18n.T("office_export.review"), Run: s.OpenOfficeExport})
+	if s.me.IsSecretary() {
+		items = append(items, widget.MenuItem{Icon: icons.Download, Label: i18n.T("export.whole_office"), Run: s.openOfficeExport})
+	} else if s.me.Has(roster.Leader) {
+		items = append(items, widget.MenuItem{Icon: icons.Check, Label: i18n.T("office_export.review"), Run: s.openOfficeExport})
 	}
 
 	return items

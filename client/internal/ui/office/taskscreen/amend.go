@@ -9,7 +9,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -18,16 +17,16 @@ import (
 
 // taskEditor is the screen on which the assigner edits the description and the helpers of a task.
 type taskEditor struct {
-	shell.PanelView
+	pane.PanelView
 	shell.TextFieldWithDraft
-	*Area
+	shell.Env
 	task    task.Task // the task before editing
 	helpers []meeting.PersonID
 	scroll  *widget.Scroll
 }
 
 func (v *taskPage) openTaskEditor() {
-	f := &taskEditor{Area: v.Area, task: v.data.Row.Task, scroll: pane.NewScroll()}
+	f := &taskEditor{Env: v.Env, task: v.data.Row.Task, scroll: pane.NewScroll()}
 	for _, p := range f.task.Helpers {
 		f.helpers = append(f.helpers, p.Person)
 	}
@@ -36,7 +35,7 @@ func (v *taskPage) openTaskEditor() {
 
 func (v *taskEditor) Title() string { return i18n.T("task.do.amend") }
 
-func (v *taskEditor) Model() any { return []any{i18n.CurrentLanguage(), theme.Scale(), v.helpers} }
+func (v *taskEditor) Model() any { return v.helpers }
 
 func (v *taskEditor) Draw() fyne.CanvasObject {
 	before := v.Field
@@ -65,7 +64,7 @@ func (v *taskEditor) Draw() fyne.CanvasObject {
 
 // possibleHelpers includes the current helpers who can no longer be given a task.
 func (v *taskEditor) possibleHelpers() []device.PersonRow {
-	people := recentFirst(v.Assign.TaskAssignOptions())
+	people := recentFirst(v.Tasks.TaskAssignOptions())
 	for _, p := range v.task.Helpers {
 		if indexOfPerson(people, p.Person) < 0 {
 			people = append(people, device.PersonRow{ID: p.Person, Name: p.Name})
@@ -76,7 +75,7 @@ func (v *taskEditor) possibleHelpers() []device.PersonRow {
 
 func (v *taskEditor) save() {
 	if !v.SubmitText(task.MaxText, func(text string) error {
-		return v.Commands.SubmitTask(task.Amend{Ref: task.Ref{Task: v.task.ID}, Description: text, Helpers: tasks.Parties(v.helpers)})
+		return v.Device.SubmitTask(task.Amend{Ref: task.Ref{Task: v.task.ID}, Description: text, Helpers: tasks.Parties(v.helpers)})
 	}) {
 		v.scroll.Refresh()
 		return

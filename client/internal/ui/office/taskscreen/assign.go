@@ -25,36 +25,41 @@ import (
 
 // openAssignTaskForm opens the form for assigning a task, prefilled from draft. The assignee and due date are parsed
 // from the description as the user types.
-func (a *Area) openAssignTaskForm(draft tasks.TaskDraft) {
-	v := &assignTaskForm{Area: a, initialDraft: draft, taskDraft: draft, scroll: pane.NewScroll()}
+func openAssignTaskForm(env shell.Env, draft tasks.TaskDraft) {
+	v := &assignTaskForm{Env: env, initialDraft: draft, details: assignDetails{draft: draft}, scroll: pane.NewScroll()}
 	if g := v.loadCandidates(); draft.Assigner == "" && !g.CanAssignInOwnName && len(g.ChairsUserMayAssignFor) > 0 {
-		v.taskDraft.Assigner = g.ChairsUserMayAssignFor[0].ID
+		v.details.draft.Assigner = g.ChairsUserMayAssignFor[0].ID
 	}
 
-	v.initialParse.lead, v.initialParse.helpers, v.initialParse.due = a.Assign.ParseTaskSentence(draft.Description, draft.Source)
-	a.Shell.Push(v)
+	v.initialParse.lead, v.initialParse.helpers, v.initialParse.due = env.Tasks.ParseTaskSentence(draft.Description, draft.Source)
+	env.Shell.Push(v)
 	if draft.Description == "" {
-		a.Shell.Window.Canvas().Focus(v.Field.Focusable())
+		env.Shell.Window.Canvas().Focus(v.Field.Focusable())
 	}
 }
 
 // assignTaskForm is the screen for assigning a task. The section with the people and the due date is redrawn without
 // the description field, so the cursor stays in place while the user types.
 type assignTaskForm struct {
-	shell.PanelView
+	pane.PanelView
 	shell.TextFieldWithDraft
-	*Area
+	shell.Env
 	initialDraft    tasks.TaskDraft // the values with which the form was opened
-	taskDraft       tasks.TaskDraft
+	details         assignDetails
 	fieldsSetByUser struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
 	initialParse    struct {                 // of the initial description; while the text agrees with it, the values of initialDraft apply
 		lead    meeting.PersonID
 		helpers []meeting.PersonID
 		due     string
 	}
-	candidates       tasks.AssignOptions
 	scroll           *widget.Scroll
 	detailsComponent *pane.Component
+}
+
+// assignDetails is the model of the section with the people and the due date.
+type assignDetails struct {
+	draft      tasks.TaskDraft
+	candidates tasks.AssignOptions
 }
 
 func (v *assignTaskForm) Title() string {
@@ -68,19 +73,19 @@ func (v *assignTaskForm) Title() string {
 }
 
 func (v *assignTaskForm) Model() any {
-	v.candidates = v.loadCandidates()
+	v.details.candidates = v.loadCandidates()
 	if v.detailsComponent != nil && v.Language == i18n.CurrentLanguage() {
 		v.refreshDetails()
 	}
-	return []any{i18n.CurrentLanguage(), theme.Scale(), v.candidates.CanAssign}
+	return v.details.candidates.CanAssign
 }
 
 // loadCandidates returns the possible assignees and assigners.
 func (v *assignTaskForm) loadCandidates() tasks.AssignOptions {
 	if v.initialDraft.Parent != "" {
-		return v.Assign.SubtaskAssignOptions(v.initialDraft.Parent)
+		return v.Tasks.SubtaskAssignOptions(v.initialDraft.Parent)
 	}
-	return v.Assign.TaskAssignOptions()
+	return v.Tasks.TaskAssignOptions()
 }
 
 // draftStorageKey returns the storage key of the description draft.
@@ -96,7 +101,7 @@ func (v *assignTaskForm) draftStorageKey() string {
 }
 
 func (v *assignTaskForm) Draw() fyne.CanvasObject {
-	if !v.candidates.CanAssign {
+	if !v.details.candidates.CanAssign {
 		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 		return widget.NewTopMiddleBottomLayout(
 			top,
@@ -152,7 +157,7 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 
 // parseDescription fills in the assignee, helpers and due date from the text, unless the user has chosen them.
 func (v *assignTaskForm) parseDescription() {
-	lead, helpers, due := v.Assign.ParseTaskSentence(v.Field.Text(), v.initialDraft.Source)
+	lead, helpers, due := v.Tasks.ParseTaskSentence(v.Field.Text(), v.initialDraft.Source)
 	if v.initialDraft.Assignee != "" && (lead == "" || lead == v.initialParse.lead) {
 		if lead == "" || slices.Equal(helpers, v.initialParse.helpers) {
 			helpers = slices.Clone(v.initialDraft.Helpers)
@@ -165,16 +170,16 @@ func (v *assignTaskForm) parseDescription() {
 	}
 
 	if !v.fieldsSetByUser.lead {
-		isCandidate := func(id meeting.PersonID) bool { return indexOfPerson(v.candidates.People, id) >= 0 }
-		v.taskDraft.Assignee = lead
+		isCandidate := func(id meeting.PersonID) bool { return indexOfPerson(v.details.candidates.People, id) >= 0 }
+		v.details.draft.Assignee = lead
 		if !isCandidate(lead) {
-			v.taskDraft.Assignee = ""
+			v.details.draft.Assignee = ""
 		}
-		v.taskDraft.Helpers = slices.DeleteFunc(helpers, func(id meeting.PersonID) bool { return !isCandidate(id) })
+		v.details.draft.Helpers = slices.DeleteFunc(helpers, func(id meeting.PersonID) bool { return !isCandidate(id) })
 	}
 
 	if !v.fieldsSetByUser.due {
-		v.taskDraft.DueDate = cmp.Or(due, v.initialDraft.DueDate)
+		v.details.draft.DueDate = cmp.Or(due, v.initialDraft.DueDate)
 	}
 	if v.detailsComponent != nil {
 		v.refreshDetails()
@@ -182,15 +187,15 @@ func (v *assignTaskForm) parseDescription() {
 }
 
 func (v *assignTaskForm) refreshDetails() {
-	if v.detailsComponent.RebuildIfChanged([]any{v.taskDraft, v.candidates}, v.buildDetails) {
+	if v.detailsComponent.RebuildIfChanged(v.details, v.buildDetails) {
 		v.scroll.Refresh()
 	}
 }
 
 // buildDetails builds the fields for the assignee, helpers, due date and assigner.
 func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
-	d := &v.taskDraft
-	people := recentFirst(v.candidates)
+	d := &v.details.draft
+	people := recentFirst(v.details.candidates)
 	choose := func(id meeting.PersonID) {
 		d.Assignee = id
 		v.fieldsSetByUser.lead = true
@@ -199,9 +204,9 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 	}
 
 	objects := []fyne.CanvasObject{personField("task.lead", people, d.Assignee, choose)}
-	if d.Assignee == "" && len(v.candidates.RecentAssignees) > 0 { // shortcuts that save opening the menu
+	if d.Assignee == "" && len(v.details.candidates.RecentAssignees) > 0 { // shortcuts that save opening the menu
 		recent := widget.NewWrappingRow(theme.Gap)
-		for _, p := range v.candidates.RecentAssignees {
+		for _, p := range v.details.candidates.RecentAssignees {
 			recent.Add(widget.NewButton(p.Name, widget.ButtonTinted, func() { choose(p.ID) }).WithIcon(icons.User))
 		}
 		objects = append(objects, recent)
@@ -211,12 +216,12 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 		d.Helpers = helpers
 		v.fieldsSetByUser.lead = true
 		v.Shell.Redraw()
-	}), v.dueDateField(d.DueDate, func(due string) {
+	}), dueDateField(v.Env, d.DueDate, func(due string) {
 		d.DueDate = due
 		v.fieldsSetByUser.due = true
 		v.Shell.Redraw()
 	}))
-	if len(v.candidates.ChairsUserMayAssignFor) > 0 && d.Revises == "" {
+	if len(v.details.candidates.ChairsUserMayAssignFor) > 0 && d.Revises == "" {
 		objects = append(objects, v.assignerField())
 	}
 
@@ -226,29 +231,29 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 // assignerField lets a secretary choose on whose behalf the task is assigned.
 func (v *assignTaskForm) assignerField() fyne.CanvasObject {
 	me := v.Agenda.Meetings().Me
-	people := v.candidates.ChairsUserMayAssignFor
-	if v.candidates.CanAssignInOwnName {
+	people := v.details.candidates.ChairsUserMayAssignFor
+	if v.details.candidates.CanAssignInOwnName {
 		people = append([]device.PersonRow{me}, people...)
 	}
 
-	return personField("task.giver", people, cmp.Or(v.taskDraft.Assigner, me.ID), func(id meeting.PersonID) {
-		v.taskDraft.Assigner = id
+	return personField("task.giver", people, cmp.Or(v.details.draft.Assigner, me.ID), func(id meeting.PersonID) {
+		v.details.draft.Assigner = id
 		if id == me.ID {
-			v.taskDraft.Assigner = ""
+			v.details.draft.Assigner = ""
 		}
 		v.Shell.Redraw()
 	})
 }
 
 func (v *assignTaskForm) submit() {
-	if v.taskDraft.Assignee == "" && strings.TrimSpace(v.Field.Text()) != "" {
+	if v.details.draft.Assignee == "" && strings.TrimSpace(v.Field.Text()) != "" {
 		v.Shell.ShowToast(i18n.T("task.choose_lead"))
 		return
 	}
 
 	if !v.SubmitText(task.MaxText, func(text string) error {
-		v.taskDraft.Description = text
-		_, err := v.Assign.AssignTask(v.taskDraft)
+		v.details.draft.Description = text
+		_, err := v.Tasks.AssignTask(v.details.draft)
 		return err
 	}) {
 		v.scroll.Refresh()
@@ -257,14 +262,14 @@ func (v *assignTaskForm) submit() {
 
 	v.Draft.Discard()
 	v.Shell.Pop()
-	if v.taskDraft.Revises != "" {
+	if v.details.draft.Revises != "" {
 		v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.sent")
 		return
 	}
 
 	assignee := ""
-	if at := indexOfPerson(v.candidates.People, v.taskDraft.Assignee); at >= 0 {
-		assignee = v.candidates.People[at].Name
+	if at := indexOfPerson(v.details.candidates.People, v.details.draft.Assignee); at >= 0 {
+		assignee = v.details.candidates.People[at].Name
 	}
 
 	v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.given_to", assignee)

@@ -10,11 +10,12 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 )
 
 // taskBoard is the tab with the tasks assigned by the user, overdue first, with search and optional grouping by unit or meeting.
 type taskBoard struct {
-	*Area
+	shell.Env
 	query           tasks.AssignedTaskQuery
 	scroll          *widget.Scroll
 	searchField     *input.TextField
@@ -81,22 +82,32 @@ func (v *taskBoard) updateQuery(change func(*tasks.AssignedTaskQuery)) {
 	v.refreshList()
 }
 
+type taskListModel struct {
+	groups      []tasks.TaskGroup
+	hasHeadings bool
+	maxTasks    int
+}
+
 func (v *taskBoard) refreshList() {
 	if v.list == nil {
 		return
 	}
 	v.maxListedTasks = max(v.maxListedTasks, tasksPageSize)
-	groups := v.Tasks.AssignedTasks(v.query)
-	if v.list.RebuildIfChanged([]any{groups, v.maxListedTasks}, func() fyne.CanvasObject { return v.buildTaskGroups(groups) }) {
+	m := taskListModel{
+		groups:      v.Tasks.AssignedTasks(v.query),
+		hasHeadings: v.query.GroupBy != tasks.GroupByDeadline,
+		maxTasks:    v.maxListedTasks,
+	}
+	if v.list.RebuildIfChanged(m, func() fyne.CanvasObject { return v.buildTaskGroups(m) }) {
 		v.scroll.Refresh()
 	}
 }
 
-func (v *taskBoard) buildTaskGroups(groups []tasks.TaskGroup) fyne.CanvasObject {
+func (v *taskBoard) buildTaskGroups(m taskListModel) fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	left := v.maxListedTasks
-	for _, g := range groups {
-		if v.query.GroupBy != tasks.GroupByDeadline {
+	left := m.maxTasks
+	for _, g := range m.groups {
+		if m.hasHeadings {
 			name := g.Name
 			if name == "" {
 				name = i18n.T("task.no_meeting")
@@ -115,7 +126,7 @@ func (v *taskBoard) buildTaskGroups(groups []tasks.TaskGroup) fyne.CanvasObject 
 		}
 
 		for _, r := range g.Rows[:min(left, len(g.Rows))] {
-			out = append(out, v.TaskCard(r))
+			out = append(out, TaskCard(v.Env, r))
 		}
 
 		left -= len(g.Rows)

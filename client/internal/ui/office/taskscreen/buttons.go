@@ -41,7 +41,7 @@ func taskButtons(firstIsPrimary bool, actions ...taskAction) *fyne.Container {
 // answer. The answers to the first are the page's next step; the other panels contain their buttons.
 func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next []taskAction) {
 	r := v.data.Row
-	a := v.Area
+	env := v.Env
 	var files []task.File
 
 	panel := func(title, text string, actions ...taskAction) {
@@ -63,7 +63,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).WithColors(theme.CardBackground, theme.AccentColor))
 	}
 	if r.CanTakeOver { // the assigner has left the room
-		takeOver := func() { v.showCommandResult(a.Commands.SubmitTask(task.TakeOver{Ref: task.Ref{Task: v.id}})) }
+		takeOver := func() { v.showCommandResult(env.Device.SubmitTask(task.TakeOver{Ref: task.Ref{Task: v.id}})) }
 		panel(i18n.T("task.giverless", r.Assigner.Name), "", taskAction{
 			labelTranslationKey: "task.do.take_over",
 			icon:                icons.UserCheck,
@@ -86,7 +86,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 			taskAction{
 				labelTranslationKey: "task.confirm",
 				icon:                icons.Check,
-				run:                 func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) },
+				run:                 func() { v.showCommandResult(env.Tasks.ConfirmTaskComplete(r)) },
 			},
 			taskAction{labelTranslationKey: "task.return", icon: icons.Undo2, run: v.newFormOpenHandler(returnResultAction)})
 		files = nil
@@ -108,9 +108,9 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 			grant := taskAction{
 				labelTranslationKey: "task.grant",
 				icon:                icons.Check,
-				run:                 func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) },
+				run:                 func() { v.showCommandResult(env.Tasks.SetTaskDeadline(v.id, w.Due, "")) },
 			}
-			if w.Due != "" && w.Due < a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate { // a deadline cannot be extended to a past date
+			if w.Due != "" && w.Due < env.Tasks.TaskMonthCalendar(time.Time{}).TodayDate { // a deadline cannot be extended to a past date
 				grant = taskAction{
 					labelTranslationKey: "task.do.set_due",
 					icon:                icons.Clock,
@@ -126,7 +126,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 					labelTranslationKey: "task.grant",
 					icon:                icons.Check,
 					run: func() {
-						v.showCommandResult(a.Commands.SubmitTask(task.Reassign{
+						v.showCommandResult(env.Device.SubmitTask(task.Reassign{
 							Ref:  task.Ref{Task: v.id},
 							Step: tasks.NewStepID(),
 							To:   task.Party{Person: w.To.Person},
@@ -174,7 +174,7 @@ func (v *taskPage) buttonsAndMenu(decision []taskAction) (buttons []fyne.CanvasO
 // availableActions returns the main actions for the task's state, and the rarely used ones for the "more" menu.
 func (v *taskPage) availableActions() (actions, more []taskAction) {
 	r := v.data.Row
-	a := v.Area
+	env := v.Env
 	report := taskAction{
 		labelTranslationKey: "task.do.report",
 		icon:                icons.FileText,
@@ -197,7 +197,7 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 	confirm := taskAction{
 		labelTranslationKey: "task.confirm",
 		icon:                icons.Check,
-		run:                 func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) },
+		run:                 func() { v.showCommandResult(env.Tasks.ConfirmTaskComplete(r)) },
 	}
 	if r.CanAssignSubtasks {
 		part := taskAction{labelTranslationKey: "task.do.part", icon: icons.Users, run: v.assignSubtask}
@@ -217,7 +217,7 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 		return []taskAction{confirm, report}, assignerActions
 	case r.IsAssignee && r.State == task.Open:
 		return []taskAction{
-			{"task.do.accept", icons.Check, func() { v.showCommandResult(a.Commands.SubmitTask(task.Accept{Ref: task.Ref{Task: v.id}})) }},
+			{"task.do.accept", icons.Check, func() { v.showCommandResult(env.Device.SubmitTask(task.Accept{Ref: task.Ref{Task: v.id}})) }},
 			ask,
 		}, assigneeActions
 	case r.IsAssignee && r.State == task.Submitted:
@@ -253,7 +253,7 @@ func (v *taskPage) declineAction(w requestAwaitingDecision) taskAction {
 		icon:                icons.X,
 		run: func() {
 			v.openForm(taskFormAction{labelTranslationKey: "task.decline", commentOptional: true, send: func(f *taskForm) error {
-				return v.Commands.SubmitTask(task.Decline{Ref: task.Ref{Task: v.id}, Request: w.ID, Text: f.comment()})
+				return v.Device.SubmitTask(task.Decline{Ref: task.Ref{Task: v.id}, Request: w.ID, Text: f.comment()})
 			}})
 		},
 	}

@@ -16,16 +16,21 @@ import (
 
 // taskCalendar is the screen that manages the URL of the calendar feed with the user's task due dates.
 type taskCalendar struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	scroll *widget.Scroll
-	status agenda.Status
 	feed   pane.Remote[protocol.TaskCalendar]
+	model  calendarModel
 }
 
-func newTaskCalendar(a *Area) *taskCalendar {
-	v := &taskCalendar{Area: a, scroll: pane.NewScroll()}
-	v.feed.Load(a.Shell.Host, protocol.GetTaskCalendar.At(), nil)
+type calendarModel struct {
+	status       agenda.Status
+	feedRevision int
+}
+
+func newTaskCalendar(env shell.Env) *taskCalendar {
+	v := &taskCalendar{Env: env, scroll: pane.NewScroll()}
+	v.feed.Load(env.Shell.Host, protocol.GetTaskCalendar.At(), nil)
 	return v
 }
 
@@ -41,15 +46,15 @@ func (v *taskCalendar) revokeFeedURL() {
 func (v *taskCalendar) Title() string { return i18n.T("task.calendar") }
 
 func (v *taskCalendar) Model() any {
-	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.feed.Revision, i18n.CurrentLanguage()}
+	v.model = calendarModel{status: v.Agenda.Meetings().Status, feedRevision: v.feed.Revision}
+	return v.model
 }
 
 func (v *taskCalendar) Draw() fyne.CanvasObject {
 	b := pane.FillScrollWithColumn(v.scroll, 640, append(v.feed.Status(), v.buildContent()...)...)
 	return widget.NewTopMiddleBottomLayout(
 		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))),
+		widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.model.status))),
 		nil,
 	)
 }

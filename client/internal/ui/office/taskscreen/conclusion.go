@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -25,17 +26,38 @@ type tasksFromConclusion struct {
 	HasOutdated    bool
 }
 
-func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revision int) (set tasksFromConclusion) {
+// ConclusionSection returns the suggested and assigned tasks of an item's conclusion. revision is 0 if there is no
+// conclusion yet.
+func ConclusionSection(env shell.Env, meetingID string, item meeting.ItemID, revision int) display.Section {
+	set := loadConclusionTasks(env, meetingID, item, revision)
+	return display.Section{Model: set, Draw: func() []fyne.CanvasObject { return conclusionTaskCards(env, set) }}
+}
+
+// LacksTasks reports whether an item's conclusion gives tasks that are not assigned yet, and the user may assign them.
+func LacksTasks(env shell.Env, meetingID string, item meeting.ItemID) bool {
+	if !env.Tasks.CanAssignTasks() {
+		return false
+	}
+	_, isLoaded := env.Tasks.MeetingTasks(meetingID)
+	return isLoaded && env.Tasks.HasUnassignedTasks(meetingID, item)
+}
+
+// HasOutdatedTasks reports whether an item's conclusion has changed since a task was copied from it, and the user may assign tasks.
+func HasOutdatedTasks(env shell.Env, meetingID string, item meeting.ItemID) bool {
+	return env.Tasks.CanAssignTasks() && env.Tasks.HasOutdatedTasks(meetingID, item)
+}
+
+func loadConclusionTasks(env shell.Env, meetingID string, item meeting.ItemID, revision int) (set tasksFromConclusion) {
 	if revision == 0 {
 		return set
 	}
 
-	b := a.Tasks.Board()
-	g := a.Assign.TaskAssignOptions()
+	b := env.Tasks.Board()
+	g := env.Tasks.TaskAssignOptions()
 
 	var others []tasks.TaskRow
 	if g.CanAssign {
-		others, _ = a.Tasks.MeetingTasks(meetingID)
+		others, _ = env.Tasks.MeetingTasks(meetingID)
 	}
 
 	for _, r := range slices.Concat(b.AssignedByUser, b.AssignedToUser, others) {
@@ -47,16 +69,16 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 	if g.CanAssign {
 		set.CanAssign = true
 		set.People = g.People
-		set.SuggestedTasks = a.Assign.SuggestConclusionTasks(meetingID, item)
-		set.BlankDraft = a.Assign.NewConclusionTask(meetingID, item)
-		set.HasOutdated = a.HasOutdatedTasks(meetingID, item)
+		set.SuggestedTasks = env.Tasks.SuggestConclusionTasks(meetingID, item)
+		set.BlankDraft = env.Tasks.NewConclusionTask(meetingID, item)
+		set.HasOutdated = HasOutdatedTasks(env, meetingID, item)
 	}
 
 	return set
 }
 
 // conclusionTaskCards returns cards for the tasks that a conclusion suggests and for those already assigned.
-func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasObject) {
+func conclusionTaskCards(env shell.Env, set tasksFromConclusion) (out []fyne.CanvasObject) {
 	if !set.CanAssign && len(set.AssignedTasks) == 0 {
 		return nil
 	}
@@ -84,17 +106,17 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 			ShowChevron: true,
 		}
 
-		out = append(out, widget.NewCard(data, func() { a.openAssignTaskForm(w) }))
+		out = append(out, widget.NewCard(data, func() { openAssignTaskForm(env, w) }))
 	}
 
 	for _, r := range set.AssignedTasks {
-		out = append(out, a.TaskCard(r))
+		out = append(out, TaskCard(env, r))
 	}
 
 	if set.CanAssign {
 		out = append(out, widget.NewWrappingRow(
 			theme.Gap,
-			widget.NewButton(i18n.T("task.give_other"), widget.ButtonTinted, func() { a.openAssignTaskForm(set.BlankDraft) }).
+			widget.NewButton(i18n.T("task.give_other"), widget.ButtonTinted, func() { openAssignTaskForm(env, set.BlankDraft) }).
 				WithIcon(icons.Plus),
 		))
 	}
@@ -116,6 +138,6 @@ func (v *taskPage) reviseAction() taskAction {
 	return taskAction{
 		labelTranslationKey: "task.revise",
 		icon:                icons.Pencil,
-		run:                 func() { v.openAssignTaskForm(v.Assign.RevisionOf(v.data.Row.Task)) },
+		run:                 func() { openAssignTaskForm(v.Env, v.Tasks.RevisionOf(v.data.Row.Task)) },
 	}
 }

@@ -16,8 +16,8 @@ import (
 
 // taskExportPage is the screen for exporting the task list as XLSX, PDF or DOCX.
 type taskExportPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	scroll        *widget.Scroll
 	status        agenda.Status
 	includeClosed bool
@@ -27,7 +27,7 @@ func (v *taskExportPage) Title() string { return i18n.T("task.save") }
 
 func (v *taskExportPage) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, i18n.CurrentLanguage()}
+	return v.status
 }
 
 func (v *taskExportPage) Draw() fyne.CanvasObject {

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/workday"
 )
@@ -79,7 +80,7 @@ func helpersField(
 }
 
 // dueDateField selects a day from today on. dueDate has the form 2006-01-02, or is empty for no due date.
-func (a *Area) dueDateField(dueDate string, onPicked func(dueDate string)) fyne.CanvasObject {
+func dueDateField(env shell.Env, dueDate string, onPicked func(dueDate string)) fyne.CanvasObject {
 	parse := func(date string) time.Time {
 		day, _ := time.ParseInLocation(time.DateOnly, date, workday.VietnamTimeZone) // zero for ""
 		return day
@@ -91,11 +92,11 @@ func (a *Area) dueDateField(dueDate string, onPicked func(dueDate string)) fyne.
 	}
 
 	return input.NewDropDownField(i18n.T("task.due_label"), text, i18n.T("task.no_due"), input.Calendar{
-		Today:     parse(a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate),
+		Today:     parse(env.Tasks.TaskMonthCalendar(time.Time{}).TodayDate),
 		Selected:  parse(dueDate),
 		NoPast:    true,
 		NoneLabel: i18n.T("task.no_due"),
-		DaysOff:   func(first time.Time) []bool { return a.Tasks.TaskMonthCalendar(first).DaysOff },
+		DaysOff:   func(first time.Time) []bool { return env.Tasks.TaskMonthCalendar(first).DaysOff },
 		OnPicked: func(day time.Time) {
 			if day.IsZero() {
 				onPicked("")

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/tasks"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -23,21 +24,21 @@ import (
 // dueSoonWorkingDays is how many working days before its due date a task counts as due soon.
 const dueSoonWorkingDays = 5
 
-// Open shows the user's tasks. If their own tab would be empty, it shows the tasks that they assigned.
-func (a *Area) Open() {
-	v := newTasksPage(a)
-	b := a.Tasks.Board()
-	concernsUser := func(r tasks.TaskRow) bool { return r.NeedsAction || (r.HasUnseenChange && !a.Shell.ShowsTables()) }
+// OpenBoard shows the user's tasks. If their own tab would be empty, it shows the tasks that they assigned.
+func OpenBoard(env shell.Env) {
+	v := newTasksPage(env)
+	b := env.Tasks.Board()
+	concernsUser := func(r tasks.TaskRow) bool { return r.NeedsAction || (r.HasUnseenChange && !env.Shell.ShowsTables()) }
 	if len(b.AssignedToUser) == 0 && len(b.AssignedByUser) > 0 && !slices.ContainsFunc(b.AssignedByUser, concernsUser) {
-		v.assigned = &taskBoard{Area: a, scroll: v.scroll}
+		v.assigned = &taskBoard{Env: env, scroll: v.scroll}
 	}
-	a.Shell.Push(v)
+	env.Shell.Push(v)
 }
 
 // tasksPage lists the user's tasks: first those that await the user's response, then the overdue ones.
 type tasksPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	board      tasks.Board
 	status     agenda.Status
 	canAssign  bool
@@ -48,11 +49,11 @@ type tasksPage struct {
 	register   *table.Register
 }
 
-func newTasksPage(a *Area) *tasksPage {
+func newTasksPage(env shell.Env) *tasksPage {
 	return &tasksPage{
-		Area:     a,
+		Env:      env,
 		scroll:   pane.NewScroll(),
-		register: a.Shell.NewRegister(i18n.T("place.tasks"), func(id string) { a.OpenTask(task.ID(id)) }),
+		register: env.Shell.NewRegister(i18n.T("place.tasks"), func(id string) { env.Shell.Go(route.Task{ID: task.ID(id)}) }),
 	}
 }
 
@@ -62,7 +63,6 @@ type tasksModel struct {
 	Status      agenda.Status
 	CanAssign   bool
 	AssignedTab bool
-	Language    i18n.Language
 	Removed     []task.Task
 }
 
@@ -72,7 +72,7 @@ func (v *tasksPage) Model() any {
 	hadOthers := len(v.others) > 0
 	v.board = v.Tasks.Board()
 	v.status = v.Agenda.Meetings().Status
-	v.canAssign = v.Assign.CanAssignTasks()
+	v.canAssign = v.Tasks.CanAssignTasks()
 
 	v.others = nil
 	if v.canAssign && v.Shell.ShowsTables() {
@@ -83,7 +83,7 @@ func (v *tasksPage) Model() any {
 	hasFirstOthers := !hadOthers && len(v.others) > 0
 	hasNewRows := hasNewAssignment || hasFirstOthers
 	if hasNewRows && v.assigned == nil && len(v.listedTasks()) == 0 { // rather than an empty tab
-		v.assigned = &taskBoard{Area: v.Area, scroll: v.scroll}
+		v.assigned = &taskBoard{Env: v.Env, scroll: v.scroll}
 	}
 	if v.assigned != nil {
 		v.assigned.refreshList()
@@ -95,7 +95,6 @@ func (v *tasksPage) Model() any {
 		Status:      v.status,
 		CanAssign:   v.canAssign,
 		AssignedTab: v.assigned != nil,
-		Language:    i18n.CurrentLanguage(),
 		Removed:     v.Tasks.RemovedTasks(),
 	}
 }
@@ -141,7 +140,7 @@ func (v *tasksPage) buildPage() fyne.CanvasObject {
 func (v *tasksPage) selectTab(tab int) {
 	v.assigned = nil
 	if tab == 1 {
-		v.assigned = &taskBoard{Area: v.Area, scroll: v.scroll}
+		v.assigned = &taskBoard{Env: v.Env, scroll: v.scroll}
 	}
 	v.scroll.ScrollToTop()
 	v.Shell.Redraw()
@@ -149,16 +148,16 @@ func (v *tasksPage) selectTab(tab int) {
 
 func (v *tasksPage) header() widget.PageHeader {
 	h := widget.PageHeader{Title: v.Title(), OnTab: v.selectTab}
-	addToMenu := func(icon icons.Name, key string, newView func() shell.View) {
+	addToMenu := func(icon icons.Name, key string, newView func() pane.View) {
 		h.Menu = append(h.Menu, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: func() { v.Shell.Push(newView()) }})
 	}
 
 	if v.canAssign {
-		assign := widget.NewButton(i18n.T("task.give"), widget.ButtonFilled, func() { v.openAssignTaskForm(tasks.TaskDraft{}) })
+		assign := widget.NewButton(i18n.T("task.give"), widget.ButtonFilled, func() { openAssignTaskForm(v.Env, tasks.TaskDraft{}) })
 		h.Actions = append(h.Actions, assign.WithIcon(icons.Plus))
 	}
 
-	addToMenu(icons.Calendar, "task.calendar", func() shell.View { return newTaskCalendar(v.Area) })
+	addToMenu(icons.Calendar, "task.calendar", func() pane.View { return newTaskCalendar(v.Env) })
 	if v.assigned != nil {
 		h.SelectedTab = 1
 	} else if len(v.board.AssignedByUser)+len(v.others) == 0 {
@@ -166,12 +165,10 @@ func (v *tasksPage) header() widget.PageHeader {
 	}
 
 	h.Tabs = []string{i18n.T("task.mine"), i18n.T("task.given")}
-	if v.Shell.Options.SaveFile != nil {
-		addToMenu(icons.Download, "task.save", func() shell.View {
-			showsFinished := v.assigned != nil && v.assigned.query.Status == tasks.FilterFinished
-			return &taskExportPage{Area: v.Area, scroll: pane.NewScroll(), includeClosed: showsFinished}
-		})
-	}
+	addToMenu(icons.Download, "task.save", func() pane.View {
+		showsFinished := v.assigned != nil && v.assigned.query.Status == tasks.FilterFinished
+		return &taskExportPage{Env: v.Env, scroll: pane.NewScroll(), includeClosed: showsFinished}
+	})
 
 	return h
 }
@@ -215,7 +212,7 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 			out = append(out, widget.WithPadding(0, 6, heading))
 		}
 		for _, r := range rows {
-			out = append(out, v.TaskCard(r))
+			out = append(out, TaskCard(v.Env, r))
 		}
 	}
 
@@ -249,7 +246,7 @@ func taskTitle(t task.Task) string {
 }
 
 // TaskCard builds the list card of a task: title, person, due date and status.
-func (a *Area) TaskCard(r tasks.TaskRow) fyne.CanvasObject {
+func TaskCard(env shell.Env, r tasks.TaskRow) fyne.CanvasObject {
 	who := i18n.T("task.from", r.Assigner.Name)
 	if r.IsApprover && !r.IsAssignee {
 		who = i18n.T("task.by", r.Assignee.Name)
@@ -263,7 +260,7 @@ func (a *Area) TaskCard(r tasks.TaskRow) fyne.CanvasObject {
 		ShowChevron: true,
 	}
 
-	return widget.NewCard(data, func() { a.OpenTask(r.ID) })
+	return widget.NewCard(data, func() { env.Shell.Go(route.Task{ID: r.ID}) })
 }
 
 func taskIcon(r tasks.TaskRow) widget.Badge {

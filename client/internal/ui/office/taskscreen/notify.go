@@ -4,17 +4,18 @@ import (
 	"cmp"
 
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/task"
 )
 
 // NotifyUpdates shows a toast and a system notification when the user's tasks change. Once each morning it also
 // announces the tasks that are due. While a ballot is on the screen, these notifications are postponed.
-func (a *Area) NotifyUpdates() {
-	if !a.Shell.CanShowPrompts() {
+func NotifyUpdates(env shell.Env) {
+	if !env.Shell.CanShowPrompts() {
 		return
 	}
 
-	w := a.Tasks.TakeTaskAlerts()
+	w := env.Tasks.TakeTaskAlerts()
 	var caption string
 	switch {
 	case len(w.Reminders) > 0:
@@ -37,9 +38,9 @@ func (a *Area) NotifyUpdates() {
 		return
 	}
 
-	a.Shell.ShowToast(caption)
-	if a.Shell.Options.ShowSystemNotification != nil {
-		a.Shell.Options.ShowSystemNotification(i18n.T("app.title"), caption)
+	env.Shell.ShowToast(caption)
+	if env.Shell.Options.ShowSystemNotification != nil {
+		env.Shell.Options.ShowSystemNotification(i18n.T("app.title"), caption)
 	}
 }
 

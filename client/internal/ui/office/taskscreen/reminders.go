@@ -7,7 +7,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/task"
 )
 
@@ -63,9 +62,15 @@ func reminderPresetLabel(rules *task.ReminderRules) string {
 
 // reminderPage is the screen on which the assigner chooses the reminder schedule.
 type reminderPage struct {
-	shell.PanelView
+	pane.PanelView
 	page   *taskPage
+	model  reminderModel
 	scroll *widget.Scroll
+}
+
+type reminderModel struct {
+	title string
+	rules *task.ReminderRules
 }
 
 func (v *taskPage) openReminders() { v.Shell.Push(&reminderPage{page: v, scroll: pane.NewScroll()}) }
@@ -74,24 +79,24 @@ func (v *reminderPage) Title() string { return i18n.T("task.remind") }
 
 func (v *reminderPage) Model() any {
 	r, _ := v.page.Tasks.Task(v.page.id)
-	return []any{r.Rules, i18n.CurrentLanguage()}
+	v.model = reminderModel{title: taskTitle(r.Task), rules: r.Rules}
+	return v.model
 }
 
 func (v *reminderPage) Draw() fyne.CanvasObject {
-	a := v.page.Area
-	now, _ := a.Tasks.Task(v.page.id)
-	objects := []fyne.CanvasObject{widget.NewText(taskTitle(now.Task), widget.StyleCardTitle)}
+	env := v.page.Env
+	objects := []fyne.CanvasObject{widget.NewText(v.model.title, widget.StyleCardTitle)}
 	for _, r := range reminderPresets {
 		data := widget.CardData{Badge: widget.Badge{Icon: r.icon}, Title: i18n.T(r.labelTranslationKey), Subtitle: r.description()}
-		if r.rules.Equal(now.Rules) {
+		if r.rules.Equal(v.model.rules) {
 			data.Badge = widget.Badge{ShowsCheckMark: true}
 			data.Selected = true
 		}
 
 		objects = append(objects, widget.NewCard(data, func() {
-			err := a.Commands.SubmitTask(task.SetReminders{Ref: task.Ref{Task: v.page.id}, Rules: r.rules})
+			err := env.Device.SubmitTask(task.SetReminders{Ref: task.Ref{Task: v.page.id}, Rules: r.rules})
 			if err == nil {
-				a.Shell.Pop()
+				env.Shell.Pop()
 			}
 			v.page.showCommandResult(err)
 		}))
@@ -99,7 +104,7 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 
 	objects = append(objects, widget.NewText(i18n.T("task.remind.when"), widget.StyleSecondary))
 	return widget.NewTopMiddleBottomLayout(
-		a.Shell.Header(widget.PageHeader{Title: v.Title()}),
+		env.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...),
 		nil,
 	)

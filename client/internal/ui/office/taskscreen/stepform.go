@@ -40,7 +40,7 @@ type formActionBuilder func(v *taskPage) taskFormAction
 
 func reportProgressAction(v *taskPage) taskFormAction {
 	return taskFormAction{labelTranslationKey: "task.do.report", sendWithFiles: func(text string, files []task.File) error {
-		return v.Commands.SubmitTask(task.Report{Ref: task.Ref{Task: v.id}, Message: tasks.NewMessage(text, files...)})
+		return v.Device.SubmitTask(task.Report{Ref: task.Ref{Task: v.id}, Message: tasks.NewMessage(text, files...)})
 	}}
 }
 
@@ -49,14 +49,14 @@ func submitResultAction(v *taskPage) taskFormAction {
 		labelTranslationKey: "task.do.hand_in",
 		commentOptional:     true,
 		sendWithFiles: func(text string, files []task.File) error {
-			return v.Steps.SubmitTaskResult(v.id, text, files...)
+			return v.Tasks.SubmitTaskResult(v.id, text, files...)
 		},
 	}
 }
 
 func askQuestionAction(v *taskPage) taskFormAction {
 	return taskFormAction{labelTranslationKey: "task.do.ask", send: func(f *taskForm) error {
-		return v.Commands.SubmitTask(task.Ask{Ref: task.Ref{Task: v.id}, Message: tasks.NewMessage(f.comment())})
+		return v.Device.SubmitTask(task.Ask{Ref: task.Ref{Task: v.id}, Message: tasks.NewMessage(f.comment())})
 	}}
 }
 
@@ -66,14 +66,14 @@ func answerQuestionAction(v *taskPage) taskFormAction {
 		word = "task.answer"
 	}
 	return taskFormAction{labelTranslationKey: word, send: func(f *taskForm) error {
-		return v.Commands.SubmitTask(task.Answer{Ref: task.Ref{Task: v.id}, Message: tasks.NewMessage(f.comment())})
+		return v.Device.SubmitTask(task.Answer{Ref: task.Ref{Task: v.id}, Message: tasks.NewMessage(f.comment())})
 	}}
 }
 
 func returnResultAction(v *taskPage) taskFormAction {
 	row := v.data.Row // the state that the user saw
 	return taskFormAction{labelTranslationKey: "task.return", send: func(f *taskForm) error {
-		return v.Commands.SubmitTask(task.Return{Ref: task.Ref{Task: row.ID}, Result: row.Result.ID, Text: f.comment()})
+		return v.Device.SubmitTask(task.Return{Ref: task.Ref{Task: row.ID}, Result: row.Result.ID, Text: f.comment()})
 	}}
 }
 
@@ -88,7 +88,7 @@ func withdrawTaskAction(v *taskPage) taskFormAction {
 		commentIsReason:     true,
 		initialComment:      reason,
 		send: func(f *taskForm) error {
-			return v.Commands.SubmitTask(task.Withdraw{Ref: task.Ref{Task: v.id}, Text: f.comment()})
+			return v.Device.SubmitTask(task.Withdraw{Ref: task.Ref{Task: v.id}, Text: f.comment()})
 		},
 	}
 }
@@ -97,7 +97,7 @@ func changeDueDateAction(v *taskPage) taskFormAction {
 	s := taskFormAction{
 		labelTranslationKey: "task.do.more_time",
 		needsDate:           true,
-		send:                func(f *taskForm) error { return v.Steps.SetTaskDeadline(v.id, f.dueDate, f.comment()) },
+		send:                func(f *taskForm) error { return v.Tasks.SetTaskDeadline(v.id, f.model.dueDate, f.comment()) },
 	}
 	if v.data.Row.IsApprover {
 		s.labelTranslationKey = "task.do.set_due"
@@ -109,10 +109,10 @@ func changeDueDateAction(v *taskPage) taskFormAction {
 
 func reassignTaskAction(v *taskPage) taskFormAction {
 	s := taskFormAction{labelTranslationKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error {
-		return v.Commands.SubmitTask(task.Reassign{
+		return v.Device.SubmitTask(task.Reassign{
 			Ref:  task.Ref{Task: v.id},
 			Step: tasks.NewStepID(),
-			To:   task.Party{Person: f.person},
+			To:   task.Party{Person: f.model.person},
 			Text: f.comment(),
 		})
 	}}
@@ -130,7 +130,7 @@ func (v *taskPage) newFormOpenHandler(build formActionBuilder) func() {
 }
 
 func (v *taskPage) openForm(s taskFormAction) {
-	f := &taskForm{Area: v.Area, page: v, action: s, scroll: pane.NewScroll(), dueDate: v.data.Row.Due}
+	f := &taskForm{Env: v.Env, page: v, action: s, scroll: pane.NewScroll(), model: taskFormModel{dueDate: v.data.Row.Due}}
 	v.Shell.Push(f)
 	if !s.needsDate && !s.needsPerson && !render.IsPhoneOrTablet() {
 		v.Shell.Window.Canvas().Focus(f.Field.Focusable())
@@ -139,16 +139,21 @@ func (v *taskPage) openForm(s taskFormAction) {
 
 // taskForm is the screen for filling in and sending a task action, such as a progress report.
 type taskForm struct {
-	shell.PanelView
+	pane.PanelView
 	shell.TextFieldWithDraft
-	*Area
+	shell.Env
 	page              *taskPage
 	action            taskFormAction
 	scroll            *widget.Scroll
-	dueDate           string
-	person            meeting.PersonID
+	model             taskFormModel
 	attachments       *pane.Component
 	waitingForUploads bool // the step is sent automatically when its uploads finish
+}
+
+// taskFormModel holds what the user has chosen.
+type taskFormModel struct {
+	dueDate string
+	person  meeting.PersonID
 }
 
 // commentFieldLines is the height of a task text field in lines.
@@ -156,13 +161,13 @@ const commentFieldLines = 4
 
 func (f *taskForm) Title() string { return i18n.T(f.action.labelTranslationKey) }
 
-// Model implements shell.View. It leaves out the data that changes while the user types, so that the form is not
+// Model implements pane.View. It leaves out the data that changes while the user types, so that the form is not
 // rebuilt. The list of uploads is updated separately.
 func (f *taskForm) Model() any {
 	if f.attachments != nil && f.Language == i18n.CurrentLanguage() {
 		f.refreshAttachmentList()
 	}
-	return []any{i18n.CurrentLanguage(), theme.Scale(), f.person, f.dueDate}
+	return f.model
 }
 
 // draftStorageKey returns the storage key of the form's draft and attachments.
@@ -197,22 +202,23 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 	}
 
 	if f.action.needsPerson {
-		objects = append(objects, personField("task.lead", recentFirst(f.Assign.TaskAssignOptions()), f.person, func(id meeting.PersonID) {
-			f.person = id
+		people := recentFirst(f.Tasks.TaskAssignOptions())
+		objects = append(objects, personField("task.lead", people, f.model.person, func(id meeting.PersonID) {
+			f.model.person = id
 			f.Shell.Redraw()
 		}))
 	}
 
 	if f.action.needsDate {
-		objects = append(objects, f.dueDateField(f.dueDate, func(due string) {
-			f.dueDate = due
+		objects = append(objects, dueDateField(f.Env, f.model.dueDate, func(due string) {
+			f.model.dueDate = due
 			f.Shell.Redraw()
 		}))
 	}
 
 	objects = append(objects, f.Field)
 	f.attachments = nil
-	if f.action.sendWithFiles != nil && f.Shell.Options.PickFiles != nil {
+	if f.action.sendWithFiles != nil {
 		f.attachments = pane.NewComponent()
 		f.refreshAttachmentList()
 		objects = append(objects, f.attachments.Object())
@@ -224,7 +230,7 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 
 // refreshAttachmentList refreshes the list of attachments and the button that adds more.
 func (f *taskForm) refreshAttachmentList() {
-	with := f.Steps.StepAttachments(f.draftStorageKey())
+	with := f.Tasks.StepAttachments(f.draftStorageKey())
 	for i := range with.Files {
 		display.RoundUploadProgress(&with.Files[i])
 	}
@@ -236,9 +242,9 @@ func (f *taskForm) refreshAttachmentList() {
 func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, u := range attachments.Files {
-		detach := func(upload string) { f.Steps.DetachFromStep(f.draftStorageKey(), upload) }
+		detach := func(upload string) { f.Tasks.DetachFromStep(f.draftStorageKey(), upload) }
 		if u.Stage != desk.UploadDone {
-			objects = append(objects, display.UploadRow(f.Shell, u, detach, f.Admin.RetryUpload))
+			objects = append(objects, display.UploadRow(f.Shell, u, detach, f.MeetingAdmin.RetryUpload))
 			continue
 		}
 
@@ -264,9 +270,9 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 
 	if len(attachments.Files) < task.MaxFiles {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.ButtonTinted, func() {
-			f.Shell.Options.PickFiles(true, func(files []desk.File) {
+			f.Shell.Files.Pick(true, func(files []desk.File) {
 				for _, file := range files {
-					f.Steps.AttachToStep(f.draftStorageKey(), file)
+					f.Tasks.AttachToStep(f.draftStorageKey(), file)
 				}
 				f.Shell.Update()
 			})
@@ -278,12 +284,12 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 
 func (f *taskForm) send() {
 	var why string
-	with := f.Steps.StepAttachments(f.draftStorageKey())
+	with := f.Tasks.StepAttachments(f.draftStorageKey())
 	switch {
-	case f.action.needsPerson && f.person == "":
+	case f.action.needsPerson && f.model.person == "":
 		f.Shell.ShowToast(i18n.T("task.choose_person"))
 		return
-	case f.action.needsDate && f.dueDate == f.page.data.Row.Due:
+	case f.action.needsDate && f.model.dueDate == f.page.data.Row.Due:
 		f.Shell.ShowToast(i18n.T("task.choose_day"))
 		return
 	case f.comment() == "" && !f.action.commentOptional && len(with.Files) == 0:
@@ -316,15 +322,15 @@ func (f *taskForm) send() {
 // onTextChanged is called when the user edits the text. If the form is waiting to be sent automatically after its
 // uploads finish, onTextChanged cancels that sending.
 func (f *taskForm) onTextChanged() {
-	if f.attachments != nil && f.Steps.StepAttachments(f.draftStorageKey()).SendPending {
-		f.Steps.CancelSendStep(f.draftStorageKey())
+	if f.attachments != nil && f.Tasks.StepAttachments(f.draftStorageKey()).SendPending {
+		f.Tasks.CancelSendStep(f.draftStorageKey())
 		f.refreshAttachmentList()
 	}
 }
 
 // cancel closes the form without sending. The draft is kept.
 func (f *taskForm) cancel() {
-	f.Steps.CancelSendStep(f.draftStorageKey())
+	f.Tasks.CancelSendStep(f.draftStorageKey())
 	f.Shell.Pop()
 }
 
@@ -337,14 +343,14 @@ func errorMessageOrEmpty(err error) string {
 
 // sendWithFiles sends the form once its uploads have finished. The draft stays on the device until then.
 func (f *taskForm) sendWithFiles() (queued bool, err error) {
-	a := f.Area
+	env := f.Env
 	text := f.comment()
 	name := f.draftStorageKey()
 
-	return a.Steps.SendStep(name, func(files []task.File) error {
+	return env.Tasks.SendStep(name, func(files []task.File) error {
 		err := f.action.sendWithFiles(text, files)
 		if err == nil {
-			a.Shell.Drafts.SaveDraft(name, "")
+			env.Drafts.SaveDraft(name, "")
 			mainthread.DoAfterTap(f.closeAfterAutomaticSend)
 		}
 		return err

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/tasks"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -21,26 +22,27 @@ import (
 
 // taskPage shows one task: its description, people, due date, pending decisions and history.
 type taskPage struct {
-	shell.DeskPanelView
-	*Area
+	pane.DeskPanelView
+	shell.Env
 	id     task.ID
 	data   taskModel
 	scroll *widget.Scroll
 }
 
 type taskModel struct {
-	Row      tasks.TaskRow
-	Exists   bool
-	History  []tasks.HistoryEntry
-	Related  relatedTasks
-	Origin   tasks.Origin
-	Status   agenda.Status
-	Language i18n.Language
+	Row     tasks.TaskRow
+	Exists  bool
+	History []tasks.HistoryEntry
+	Related relatedTasks
+	Origin  tasks.Origin
+	Status  agenda.Status
 }
 
-// OpenTask shows one task.
-func (a *Area) OpenTask(id task.ID) {
-	a.Shell.Push(&taskPage{Area: a, id: id, scroll: pane.NewScroll()})
+var _ = shell.Handle(openTask)
+
+// openTask shows one task.
+func openTask(env shell.Env, r route.Task) {
+	env.Shell.Push(&taskPage{Env: env, id: r.ID, scroll: pane.NewScroll()})
 }
 
 func (v *taskPage) Title() string { return i18n.T("task.title") }
@@ -49,21 +51,20 @@ func (v *taskPage) Title() string { return i18n.T("task.title") }
 func (v *taskPage) TaskID() task.ID { return v.id }
 
 func (v *taskPage) Model() any {
-	a := v.Area
-	row, exists := a.Tasks.Task(v.id)
-	if row.HasUnseenChange && v.Shell.TopView() == shell.View(v) {
-		a.Tasks.MarkTaskSeen(v.id)
+	env := v.Env
+	row, exists := env.Tasks.Task(v.id)
+	if row.HasUnseenChange && v.Shell.TopView() == pane.View(v) {
+		env.Tasks.MarkTaskSeen(v.id)
 	}
 
 	row.HasUnseenChange = false
 	v.data = taskModel{
-		Row:      row,
-		Exists:   exists,
-		History:  a.Tasks.TaskHistory(v.id),
-		Related:  v.relatedTasks(row),
-		Origin:   a.Tasks.TaskOrigin(v.id),
-		Status:   a.Agenda.Meetings().Status,
-		Language: i18n.CurrentLanguage(),
+		Row:     row,
+		Exists:  exists,
+		History: env.Tasks.TaskHistory(v.id),
+		Related: v.relatedTasks(row),
+		Origin:  env.Tasks.TaskOrigin(v.id),
+		Status:  env.Agenda.Meetings().Status,
 	}
 
 	return v.data
@@ -122,7 +123,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 			Title:       i18n.T("task.whole"),
 			Subtitle:    taskTitle(w.Task),
 			ShowChevron: true,
-		}, func() { v.OpenTask(w.ID) }))
+		}, func() { v.Shell.Go(route.Task{ID: w.ID}) }))
 	}
 
 	if o := v.data.Origin; o.Meeting != "" {
@@ -132,7 +133,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 			Subtitle:    o.Title,
 			ShowChevron: true,
 		}, func() {
-			v.OpenTaskOrigin(o)
+			v.Shell.Go(route.TaskOrigin{Meeting: o.Meeting, Item: o.Item})
 		}))
 	}
 
@@ -303,7 +304,7 @@ func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 		Compact:     true,
 		ShowChevron: true,
 	}, func() {
-		v.OpenFile(f.Name, session.DocumentRef{Task: v.id, Hash: f.Hash})
+		v.Shell.Go(route.File{Title: f.Name, Ref: session.DocumentRef{Task: v.id, Hash: f.Hash}})
 	})
 }
 
@@ -323,7 +324,7 @@ func (v *taskPage) relatedTasks(r tasks.TaskRow) relatedTasks {
 }
 
 // assignSubtask opens the form for assigning a subtask.
-func (v *taskPage) assignSubtask() { v.openAssignTaskForm(v.Assign.NewSubtask(v.id)) }
+func (v *taskPage) assignSubtask() { openAssignTaskForm(v.Env, v.Tasks.NewSubtask(v.id)) }
 
 // subtaskSection lists the subtasks with their assignees and progress.
 func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
@@ -347,7 +348,7 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 	out = append(out, widget.WithPadding(0, 8, widget.Column(2, widget.NewText(i18n.T("task.parts"), widget.StyleCardTitle),
 		widget.NewText(i18n.T("task.parts_done", i18n.FormatNumber(done), i18n.FormatNumber(all)), widget.StyleSecondary))))
 	for _, r := range parts {
-		out = append(out, v.subtaskCard(r))
+		out = append(out, subtaskCard(v.Env, r))
 	}
 
 	if v.data.Row.CanAssignSubtasks {
@@ -361,7 +362,7 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 }
 
 // subtaskCard builds the card of a subtask, which always shows a status.
-func (a *Area) subtaskCard(r tasks.TaskRow) fyne.CanvasObject {
+func subtaskCard(env shell.Env, r tasks.TaskRow) fyne.CanvasObject {
 	data := widget.CardData{
 		Badge:       taskIcon(r),
 		Title:       taskTitle(r.Task),
@@ -373,5 +374,5 @@ func (a *Area) subtaskCard(r tasks.TaskRow) fyne.CanvasObject {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("task.going"), widget.ChipNeutral))
 	}
 
-	return widget.NewCard(data, func() { a.OpenTask(r.ID) })
+	return widget.NewCard(data, func() { env.Shell.Go(route.Task{ID: r.ID}) })
 }

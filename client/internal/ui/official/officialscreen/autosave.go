@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -32,9 +33,9 @@ func (k documentKey) draftName() string {
 // autosaver keeps the edits of one document on the device and sends them to the server, one request at a time. It
 // outlives the editor until the server has all edits. It runs on the main goroutine.
 type autosaver struct {
-	area  *Area
+	env   shell.Env
 	key   documentKey
-	owner string // see Area.currentUser
+	owner string // see currentUser
 	edits *textedits.Edits
 	draft string // what the device has stored
 
@@ -52,39 +53,39 @@ type autosaver struct {
 }
 
 // currentUser identifies the signed-in user and the room, so that one user's edits are never sent for another.
-func (a *Area) currentUser() string {
-	return a.Shell.RoomName() + "/" + string(a.Agenda.Meetings().Me.ID)
+func currentUser(env shell.Env) string {
+	return env.Shell.RoomName() + "/" + string(env.Agenda.Meetings().Me.ID)
 }
 
 // autosaverFor returns the autosaver of a document. A new one starts with the edits that were left on the device.
-func (a *Area) autosaverFor(key documentKey) *autosaver {
-	if s := a.autosavers[key]; s != nil && s.isActive() {
+func autosaverFor(env shell.Env, key documentKey) *autosaver {
+	if s := stateOf(env).autosavers[key]; s != nil && s.isActive() {
 		return s
 	}
 
-	draft := a.Shell.Drafts.LoadDraft(key.draftName())
+	draft := env.Drafts.LoadDraft(key.draftName())
 	s := &autosaver{
-		area:        a,
+		env:         env,
 		key:         key,
-		owner:       a.currentUser(),
+		owner:       currentUser(env),
 		edits:       textedits.Restore(draft),
 		draft:       draft,
 		stale:       true,
 		cancelTimer: func() {},
 	}
 
-	if a.autosavers == nil {
-		a.autosavers = map[documentKey]*autosaver{}
+	if stateOf(env).autosavers == nil {
+		stateOf(env).autosavers = map[documentKey]*autosaver{}
 	}
 
-	a.autosavers[key] = s
+	stateOf(env).autosavers[key] = s
 	return s
 }
 
 // afterEditsAreSaved calls f once the server has all of this device's edits of a document. If they cannot be sent now,
 // it tells the user instead.
-func (a *Area) afterEditsAreSaved(key documentKey, f func()) {
-	s := a.autosaverFor(key)
+func afterEditsAreSaved(env shell.Env, key documentKey, f func()) {
+	s := autosaverFor(env, key)
 	if !s.edits.HasUnsaved() {
 		f()
 		return
@@ -94,7 +95,7 @@ func (a *Area) afterEditsAreSaved(key documentKey, f func()) {
 		if saved {
 			f()
 		} else {
-			a.Shell.ShowToast(i18n.T("editor.not_saved"))
+			env.Shell.ShowToast(i18n.T("editor.not_saved"))
 		}
 	})
 
@@ -103,8 +104,9 @@ func (a *Area) afterEditsAreSaved(key documentKey, f func()) {
 
 // isActive reports whether the user whose edits these are is still signed in.
 func (s *autosaver) isActive() bool {
-	a := s.area
-	return !a.Shell.IsClosed() && a.Shell.Stage() == device.StageSignedIn && a.autosavers[s.key] == s && s.owner == a.currentUser()
+	env := s.env
+	isSignedIn := !env.Shell.IsClosed() && env.Shell.Stage() == device.StageSignedIn
+	return isSignedIn && stateOf(env).autosavers[s.key] == s && s.owner == currentUser(env)
 }
 
 // changed stores the edits on the device, and sends them after the delay.
@@ -117,20 +119,16 @@ func (s *autosaver) saveDraft() {
 	s.revision++
 	if draft := s.edits.Draft(); draft != s.draft {
 		s.draft = draft
-		s.area.Shell.Drafts.SaveDraft(s.key.draftName(), draft)
+		s.env.Drafts.SaveDraft(s.key.draftName(), draft)
 	}
 }
 
 // schedule replaces the timer.
 func (s *autosaver) schedule(delay time.Duration, f func()) {
 	s.cancelTimer()
-	if s.area.afterFunc != nil {
-		s.cancelTimer = s.area.afterFunc(delay, f)
-		return
-	}
 
 	timer := time.AfterFunc(delay, func() {
-		if !s.area.Shell.IsClosed() {
+		if !s.env.Shell.IsClosed() {
 			mainthread.Do(f)
 		}
 	})
@@ -155,7 +153,7 @@ func (s *autosaver) sync() {
 		s.busy = true
 		s.stale = false
 		pane.Fetch(
-			s.area.Shell.Host,
+			s.env.Shell.Host,
 			protocol.GetOfficialText.At(k.meetingID, string(k.ref.Type)).ForDocument(k.ref),
 			s.onResponse(s.handleText),
 		)
@@ -165,7 +163,7 @@ func (s *autosaver) sync() {
 	if c, ok := s.edits.NextChange(); ok {
 		s.busy = true
 		s.saveDraft() // it now records that the change may be on the server
-		pane.Fetch(s.area.Shell.Host, protocol.EditOfficialText.With(c, k.meetingID, string(k.ref.Type)).ForDocument(k.ref),
+		pane.Fetch(s.env.Shell.Host, protocol.EditOfficialText.With(c, k.meetingID, string(k.ref.Type)).ForDocument(k.ref),
 			s.onResponse(func(t protocol.OfficialText, err error) { s.handleSave(c, t, err) }))
 		return
 	}
@@ -174,7 +172,7 @@ func (s *autosaver) sync() {
 	if s.editorOpen {
 		s.schedule(pollInterval, func() { // the editor fetches the text if it is shown, or when it is shown again
 			s.stale = true
-			s.area.Shell.Update()
+			s.env.Shell.Update()
 		})
 	}
 }
@@ -190,7 +188,7 @@ func (s *autosaver) onResponse(handle func(protocol.OfficialText, error)) func(p
 			}
 			handle(t, err)
 			s.saveDraft()
-			s.area.Shell.Update()
+			s.env.Shell.Update()
 		}
 	}
 }

@@ -28,15 +28,15 @@ import (
 
 // correctionForm is what the forms for attendance and for speakers share: the reason, the error and the save button.
 type correctionForm struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	meetingID string
 	reason    *input.TextField
 	errorText string
 }
 
 func newCorrectionForm(page *correctionsPage) correctionForm {
-	return correctionForm{Area: page.Area, meetingID: page.meetingID, reason: input.NewTextField(i18n.T("correct.reason"), "")}
+	return correctionForm{Env: page.Env, meetingID: page.meetingID, reason: input.NewTextField(i18n.T("correct.reason"), "")}
 }
 
 // footer returns the error and the save button. submit sends the correction with the given reason.
@@ -89,10 +89,15 @@ type attendanceForm struct {
 	correctionForm
 	sitting  minutes.Sitting
 	attendee minutes.Attendee
-	selected int // index in presenceOptions
+	model    attendanceModel
 	spans    []spanFields
 	excuse   *input.TextField
 	scroll   *widget.Scroll
+}
+
+type attendanceModel struct {
+	selected  int // index in presenceOptions
+	spanCount int
 }
 
 func newAttendanceForm(page *correctionsPage, sitting minutes.Sitting, a minutes.Attendee) *attendanceForm {
@@ -108,7 +113,7 @@ func newAttendanceForm(page *correctionsPage, sitting minutes.Sitting, a minutes
 	f.excuse.SetHelp(i18n.T("correct.excuse_help"))
 	for i, option := range presenceOptions {
 		if option.as == a.As {
-			f.selected = i
+			f.model.selected = i
 		}
 	}
 
@@ -137,7 +142,8 @@ func (f *attendanceForm) addSpan(span attendance.Span) {
 func (f *attendanceForm) Title() string { return f.attendee.Name }
 
 func (f *attendanceForm) Model() any {
-	return []any{f.selected, len(f.spans), pane.CurrentDisplaySettings()}
+	f.model.spanCount = len(f.spans)
+	return f.model
 }
 
 func (f *attendanceForm) Draw() fyne.CanvasObject {
@@ -156,13 +162,13 @@ func (f *attendanceForm) Draw() fyne.CanvasObject {
 			),
 			widget.StyleStrong,
 		),
-		input.NewChoice(labels, f.selected, func(i int) {
-			f.selected = i
+		input.NewChoice(labels, f.model.selected, func(i int) {
+			f.model.selected = i
 			f.errorText = ""
 			f.Shell.Refresh()
 		}),
 	}
-	if presenceOptions[f.selected].as == attendance.Absent {
+	if presenceOptions[f.model.selected].as == attendance.Absent {
 		objects = append(objects, f.excuse)
 	} else {
 		objects = append(objects, widget.NewText(i18n.T("correct.times_help"), widget.StyleSecondary))
@@ -173,7 +179,7 @@ func (f *attendanceForm) Draw() fyne.CanvasObject {
 			f.addSpan(attendance.Span{})
 			f.Shell.Refresh()
 		}).WithIcon(icons.Plus)
-		more.SetEnabled(len(f.spans) < attendance.MaxSpans)
+		more.SetEnabled(f.model.spanCount < attendance.MaxSpans)
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, more))
 	}
 
@@ -185,7 +191,7 @@ func (f *attendanceForm) submit(reason string) error {
 	c := meeting.CorrectAttendance{
 		Sitting: f.sitting.Number,
 		Person:  f.attendee.ID,
-		As:      presenceOptions[f.selected].as,
+		As:      presenceOptions[f.model.selected].as,
 		Reason:  reason,
 	}
 	if c.As == attendance.Absent {
@@ -211,7 +217,7 @@ func (f *attendanceForm) submit(reason string) error {
 		return err
 	}
 
-	return f.Commands.Submit(f.meetingID, c)
+	return f.Device.Submit(f.meetingID, c)
 }
 
 // parseTime returns the time in a field, which is zero if the field is empty. An unchanged field keeps the seconds of
@@ -256,10 +262,10 @@ func newSpeakerForm(page *correctionsPage, note minutes.SpokenNote) *speakerForm
 
 func (f *speakerForm) Title() string { return i18n.T("correct.speakers") }
 
-func (f *speakerForm) Model() any { return pane.CurrentDisplaySettings() }
+func (f *speakerForm) Model() any { return nil }
 
 func (f *speakerForm) Draw() fyne.CanvasObject {
-	people := append([]device.PersonRow{{Name: i18n.T("correct.nobody")}}, f.Corrections.PossibleSpeakers(f.meetingID, f.note.Item)...)
+	people := append([]device.PersonRow{{Name: i18n.T("correct.nobody")}}, f.Minutes.PossibleSpeakers(f.meetingID, f.note.Item)...)
 	selected := slices.IndexFunc(people, func(p device.PersonRow) bool { return p.ID == f.speaker })
 	speaker := input.NewDropDown(i18n.T("correct.speakers"), display.PersonOptions(people), selected, func(i int) {
 		f.speaker = people[i].ID
@@ -274,7 +280,7 @@ func (f *speakerForm) submit(reason string) error {
 		return err
 	}
 
-	return f.Commands.Submit(f.meetingID, meeting.CorrectSpeaker{
+	return f.Device.Submit(f.meetingID, meeting.CorrectSpeaker{
 		Item:    f.note.Item,
 		Note:    f.note.ID,
 		Speaker: f.speaker,

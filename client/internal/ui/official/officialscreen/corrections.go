@@ -22,31 +22,35 @@ import (
 
 // correctionsPage lists the attendance of each sitting and the speakers of the notes. Tapping a row corrects it.
 type correctionsPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	meetingID string
 	onClose   func()
-	sitting   int // 1-based
-	showNotes bool
-	view      minutes.CorrectionsView
+	model     correctionsModel
 	table     *table.Table
 	scroll    *widget.Scroll
 }
 
+type correctionsModel struct {
+	view      minutes.CorrectionsView
+	sitting   int // 1-based
+	showNotes bool
+}
+
 // openCorrections shows the facts that a secretary can correct. onClose is called when the user leaves the page.
-func (a *Area) openCorrections(meetingID string, onClose func()) {
+func openCorrections(env shell.Env, meetingID string, onClose func()) {
 	v := &correctionsPage{
-		Area:      a,
+		Env:       env,
 		meetingID: meetingID,
 		onClose:   onClose,
-		sitting:   1,
+		model:     correctionsModel{sitting: 1},
 		table:     table.New(table.Column{}),
 		scroll:    pane.NewScroll(),
 	}
 
 	v.table.SetParentScroll(v.scroll)
 	v.table.OnActivated = v.openForm
-	a.Shell.Push(v)
+	env.Shell.Push(v)
 }
 
 func (v *correctionsPage) Title() string { return i18n.T("correct.title") }
@@ -54,16 +58,16 @@ func (v *correctionsPage) Title() string { return i18n.T("correct.title") }
 func (v *correctionsPage) Close() { v.onClose() }
 
 func (v *correctionsPage) Model() any {
-	v.view = v.Corrections.Corrections(v.meetingID, v.sitting)
-	return []any{v.view, v.sitting, v.showNotes, pane.CurrentDisplaySettings()}
+	v.model.view = v.Minutes.Corrections(v.meetingID, v.model.sitting)
+	return v.model
 }
 
 func (v *correctionsPage) Draw() fyne.CanvasObject {
 	var list fyne.CanvasObject = widget.NewTightPanel(v.table)
 	switch {
-	case !v.showNotes:
+	case !v.model.showNotes:
 		v.showAttendees()
-	case len(v.view.Notes) > 0:
+	case len(v.model.view.Notes) > 0:
 		v.showSpeakers()
 	default:
 		list = widget.NewText(i18n.T("correct.no_notes"), widget.StyleBody)
@@ -72,15 +76,15 @@ func (v *correctionsPage) Draw() fyne.CanvasObject {
 	body := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildHeader(), list)
 	return widget.NewTopMiddleBottomLayout(
 		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		v.Shell.WithStatus(body, v.view.Status),
+		v.Shell.WithStatus(body, v.model.view.Status),
 		nil,
 	)
 }
 
 func (v *correctionsPage) showAttendees() {
-	rows := make([]table.Row, len(v.view.Attendees))
-	for i, a := range v.view.Attendees {
-		rows[i] = table.Row{ID: string(a.ID), Cells: []table.Cell{{Text: a.DistinctName(v.view.Attendees)},
+	rows := make([]table.Row, len(v.model.view.Attendees))
+	for i, a := range v.model.view.Attendees {
+		rows[i] = table.Row{ID: string(a.ID), Cells: []table.Cell{{Text: a.DistinctName(v.model.view.Attendees)},
 			{Text: i18n.Join("\n", stayText(a), correctionText(a.Correction))}}}
 	}
 	v.table.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
@@ -89,8 +93,8 @@ func (v *correctionsPage) showAttendees() {
 }
 
 func (v *correctionsPage) showSpeakers() {
-	rows := make([]table.Row, len(v.view.Notes))
-	for i, n := range v.view.Notes {
+	rows := make([]table.Row, len(v.model.view.Notes))
+	for i, n := range v.model.view.Notes {
 		rows[i] = table.Row{
 			ID:    noteRowID(n),
 			Cells: []table.Cell{{Text: n.Text}, {Text: i18n.Join("\n", noteCaption(n), correctionText(n.Correction))}},
@@ -105,34 +109,35 @@ func (v *correctionsPage) showSpeakers() {
 func noteRowID(n minutes.SpokenNote) string { return string(n.Item) + "/" + string(n.ID) }
 
 func (v *correctionsPage) openForm(rowID string) {
-	if at := slices.IndexFunc(v.view.Notes, func(n minutes.SpokenNote) bool { return noteRowID(n) == rowID }); at >= 0 {
-		v.Shell.Push(newSpeakerForm(v, v.view.Notes[at]))
-	} else if at := slices.IndexFunc(v.view.Attendees, func(a minutes.Attendee) bool { return string(a.ID) == rowID }); at >= 0 {
-		v.Shell.Push(newAttendanceForm(v, v.view.Sittings[v.sitting-1], v.view.Attendees[at]))
+	view := v.model.view
+	if at := slices.IndexFunc(view.Notes, func(n minutes.SpokenNote) bool { return noteRowID(n) == rowID }); at >= 0 {
+		v.Shell.Push(newSpeakerForm(v, view.Notes[at]))
+	} else if at := slices.IndexFunc(view.Attendees, func(a minutes.Attendee) bool { return string(a.ID) == rowID }); at >= 0 {
+		v.Shell.Push(newAttendanceForm(v, view.Sittings[v.model.sitting-1], view.Attendees[at]))
 	}
 }
 
 func (v *correctionsPage) buildHeader() fyne.CanvasObject {
 	selected := 0
-	if v.showNotes {
+	if v.model.showNotes {
 		selected = 1
 	}
 
 	objects := []fyne.CanvasObject{
 		input.NewChoice([]string{i18n.T("attendance.title"), i18n.T("correct.speakers")}, selected, func(i int) {
-			v.showNotes = i == 1
+			v.model.showNotes = i == 1
 			v.scroll.ScrollToTop()
 			v.Shell.Refresh()
 		}),
 		widget.NewText(i18n.T("correct.help"), widget.StyleSecondary),
 	}
-	if !v.showNotes && len(v.view.Sittings) > 1 {
+	if !v.model.showNotes && len(v.model.view.Sittings) > 1 {
 		var labels []string
-		for _, x := range v.view.Sittings {
+		for _, x := range v.model.view.Sittings {
 			labels = append(labels, display.JoinWithDots(i18n.T("correct.sitting", x.Number), form.FormatDate(x.Started)))
 		}
-		objects = append(objects, input.NewDropDown("", input.MenuLabels(labels...), v.sitting-1, func(i int) {
-			v.sitting = i + 1
+		objects = append(objects, input.NewDropDown("", input.MenuLabels(labels...), v.model.sitting-1, func(i int) {
+			v.model.sitting = i + 1
 			v.Shell.Refresh()
 		}))
 	}

@@ -11,12 +11,17 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/official/officialdocs"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/office/taskscreen"
 	"phonghop/client/internal/ui/official/issuingform"
+	"phonghop/client/internal/ui/reader/readerscreen"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/sitting/minutesscreen"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -24,33 +29,36 @@ import (
 
 // document holds the state and the actions of the official document that an officialPage or a tab shows.
 type document struct {
-	*Area
+	shell.Env
 	meetingID string
 	ref       meeting.OfficialRef
 	firstPage int // 0 unless it was opened for a search hit
 	isShown   func() bool
 	onRemoved func()
-	view      officialdocs.View
-	warnings  []officialdocs.Warning
-	vacancies []officialdocs.Vacancy // of the whole meeting
-	scroll    *widget.Scroll         // of the details
-	pages     display.Reader         // nil if there is no file
-	documentState
+	documentModel
+	scroll *widget.Scroll     // of the details
+	pages  *readerscreen.Page // nil if there is no file
+
 	reloadWhenShown bool // a screen that can change the text was opened on top
 }
 
-// documentState is the state of a document that is not in the view model.
-type documentState struct {
+// documentModel is everything that is shown of a document.
+type documentModel struct {
+	view       officialdocs.View
+	warnings   []officialdocs.Warning
+	vacancies  []officialdocs.Vacancy // of the whole meeting
+	pagesModel any
+
 	showsPDF     bool   // on a narrow screen
 	fileReplaced bool   // another file was submitted while the document was open
 	busyKey      string // translation key that describes the running request, or ""
 	failure      string // message of the last failed request; it stays until the next one
 }
 
-func (a *Area) newDocument(key documentKey, isShown func() bool) *document {
-	a.Official.Reload()
+func newDocument(env shell.Env, key documentKey, isShown func() bool) *document {
+	env.Official.Reload()
 	return &document{
-		Area:      a,
+		Env:       env,
 		meetingID: key.meetingID,
 		ref:       key.ref,
 		isShown:   isShown,
@@ -59,8 +67,8 @@ func (a *Area) newDocument(key documentKey, isShown func() bool) *document {
 	}
 }
 
-// load updates the document from the services, and returns everything that its screen depends on.
-func (v *document) load() any {
+// load updates the document from the services.
+func (v *document) load() documentModel {
 	if v.reloadWhenShown && v.isShown() {
 		v.reloadWhenShown = false
 		v.afterSaving(func() {
@@ -80,14 +88,17 @@ func (v *document) load() any {
 		v.failure = "" // the request may have succeeded although its reply was lost
 	}
 
-	var pages any
+	v.pagesModel = nil
 	if v.pages != nil {
-		pages = v.pages.Model()
+		v.pagesModel = v.pages.Model()
 	}
 
 	v.vacancies = v.Official.Vacancies(v.meetingID)
-	v.warnings = v.view.Warnings(v.Agenda.Meeting(v.meetingID).Items, v.UnsavedConclusions(v.meetingID), v.HasOutdatedTasks)
-	return []any{v.view, v.warnings, v.vacancies, pages, v.documentState, i18n.CurrentLanguage()}
+	unsaved := minutesscreen.UnsavedConclusions(v.Env, v.meetingID)
+	v.warnings = v.view.Warnings(v.Agenda.Meeting(v.meetingID).Items, unsaved, func(id string, item meeting.ItemID) bool {
+		return taskscreen.HasOutdatedTasks(v.Env, id, item)
+	})
+	return v.documentModel
 }
 
 // isUrgent reports whether the document waits for the user.
@@ -127,7 +138,7 @@ func (v *document) replaceFile(before officialdocs.View) {
 		return
 	}
 
-	v.pages = v.EmbedReader(v.readerOptions(v.firstPage))
+	v.pages = readerscreen.Embed(v.Env, v.readerOptions(v.firstPage))
 	v.showsPDF = v.firstPage > 0 || !v.view.Viewer.IsSecretary || v.view.Step == official.StepApprove
 	v.firstPage = 0
 }
@@ -168,7 +179,7 @@ func (v *document) showPDF(show bool) {
 // page is 0 to stay on the current one.
 func (v *document) read(page int) {
 	if v.Shell.IsTinyWidth() {
-		v.OpenReader(v.readerOptions(page))
+		readerscreen.OpenWith(v.Env, v.readerOptions(page))
 		return
 	}
 	v.showPDF(true)
@@ -217,7 +228,7 @@ func (v *document) buildNotices() []fyne.CanvasObject {
 
 	for _, vacancy := range v.vacancies {
 		if vacancy.Ref.Item == v.ref.Item {
-			out = append(out, v.buildVacancyBanner(v.meetingID, vacancy))
+			out = append(out, buildVacancyBanner(v.Env, v.meetingID, vacancy))
 		}
 	}
 
@@ -232,7 +243,7 @@ func (v *document) buildWarning(w officialdocs.Warning) fyne.CanvasObject {
 
 	return widget.NewBanner(widget.BannerNotice, text, i18n.T("issuing.see_tasks"), func() {
 		v.reloadWhenShown = true
-		v.OpenConclusion(v.meetingID, w.Conclusion)
+		v.Shell.Go(route.Conclusion{Meeting: v.meetingID, Item: w.Conclusion})
 	})
 }
 
@@ -334,7 +345,7 @@ func (v *document) buildOtherVersions() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewCard(data, func() {
 			label, _ := display.OfficialState(row)
 			file := fileOf(row.Target, display.JoinWithDots(label, display.OfficialName(row)))
-			v.OpenReader(display.ReaderOptions{File: file})
+			readerscreen.OpenWith(v.Env, display.ReaderOptions{File: file})
 		}))
 	}
 

@@ -14,17 +14,18 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 )
 
 // editor shows the whole text of a generated document for editing in place. Its rows are updated one by one, because
 // rebuilding them would interrupt typing and the input method.
 type editor struct {
-	*Area
+	shell.Env
 	saver *autosaver
 	root  *pane.Component
 	// notices are the tab's own. They share the footer, which scrolls with the text if the window is cramped.
-	notices   fyne.CanvasObject
-	isCramped bool
+	notices fyne.CanvasObject
+	layout  editorLayout
 
 	passages        []textedits.Passage
 	shownRevision   int
@@ -39,12 +40,18 @@ type editor struct {
 	footer, frame *fyne.Container
 }
 
-func (a *Area) newEditor(saver *autosaver, notices fyne.CanvasObject) *editor {
+// editorLayout is the model of the frame around the rows.
+type editorLayout struct {
+	isLoaded, isCramped bool
+	errorCode           string // why the text has not loaded
+}
+
+func newEditor(env shell.Env, saver *autosaver, notices fyne.CanvasObject) *editor {
 	saver.editorOpen = true
 	saver.loaded = false
 	saver.stale = true
 	saver.err = nil
-	return &editor{Area: a, saver: saver, notices: notices, root: pane.NewSpaceFillingComponent()}
+	return &editor{Env: env, saver: saver, notices: notices, root: pane.NewSpaceFillingComponent()}
 }
 
 // close stops polling. Unsaved edits are still sent afterwards.
@@ -63,14 +70,12 @@ func (v *editor) refresh(pendingCommands int, isCramped bool) {
 	}
 
 	v.pendingCommands = pendingCommands
-	v.isCramped = isCramped
-
-	model := "loaded"
+	v.layout = editorLayout{isLoaded: s.loaded, isCramped: isCramped}
 	if !s.loaded {
-		model = device.ErrorCode(s.err)
+		v.layout.errorCode = device.ErrorCode(s.err)
 	}
 
-	v.root.RebuildIfChanged([]any{model, isCramped}, v.build)
+	v.root.RebuildIfChanged(v.layout, v.build)
 	if s.loaded {
 		v.update()
 	}
@@ -78,13 +83,13 @@ func (v *editor) refresh(pendingCommands int, isCramped bool) {
 
 func (v *editor) build() fyne.CanvasObject {
 	switch {
-	case !v.saver.loaded && v.saver.err != nil:
+	case !v.layout.isLoaded && v.saver.err != nil:
 		retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, v.saver.reload).WithIcon(icons.RefreshCw)
 		return pane.ScrollColumn(
 			widget.EmptyState(icons.CloudOff, i18n.T("official.text_failed"), i18n.ErrorMessage(v.saver.err), retry),
 			v.notices,
 		)
-	case !v.saver.loaded:
+	case !v.layout.isLoaded:
 		return pane.ScrollColumn(widget.NewText(i18n.T("common.loading"), widget.StyleSecondary), v.notices)
 	}
 
@@ -100,7 +105,7 @@ func (v *editor) build() fyne.CanvasObject {
 	v.footer = widget.Column(6, v.review.Object(), v.notices, v.status)
 
 	v.frame = v.text.view
-	if !v.isCramped {
+	if !v.layout.isCramped {
 		box := widget.NewTightPanel(v.text.view).WithColors(theme.CardBackground, theme.BorderColor)
 		v.frame = widget.NewTopMiddleBottomLayout(nil, widget.WithPadding(16, 0, box), widget.WithPadding(16, 6, v.footer))
 	}
@@ -151,7 +156,7 @@ func (v *editor) updateRows() {
 	}
 
 	rows := v.textRows()
-	if v.isCramped {
+	if v.layout.isCramped {
 		rows = slices.Insert(rows, 0, row{
 			key:   "footer",
 			model: v.footer,

@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 )
 
 // officialSidebarWidth is the width of the column beside the PDF on a wide screen.
@@ -21,9 +20,9 @@ const officialSidebarWidth = 400
 // officialPage shows the exact PDF of an official document, where it stands, and what the user can do. A wide screen
 // shows the PDF and the details side by side; a narrow one shows one of them.
 type officialPage struct {
-	shell.FullWindowView
+	pane.FullWindowView
 	*document
-	hasSubscribed bool // see OpenFromList
+	hasSubscribed bool // see openFromList
 }
 
 func (v *officialPage) Model() any { return v.load() }

@@ -9,12 +9,16 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/office/library"
 	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/feature/official/signing"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/official/issuingform"
+	"phonghop/client/internal/ui/official/signscreen"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
@@ -115,12 +119,12 @@ func (v *document) isEnabled(a officialdocs.Action) bool {
 func (v *document) fileActions() (out []widget.MenuItem) {
 	m := v.view
 	if m.State == official.Issued && !m.IsExternal && !v.Agenda.Meetings().Me.IsOutsider {
-		return []widget.MenuItem{{Icon: icons.FolderOpen, Label: i18n.T("library.add_official"), Run: func() { v.AddToLibrary(m.Target) }}}
+		return []widget.MenuItem{{Icon: icons.FolderOpen, Label: i18n.T("library.add_official"), Run: func() { v.addToLibrary(m.Target) }}}
 	}
 
 	mayDownloadDraft := m.Viewer.IsSecretary || m.Viewer.IsChair
 	isDraft := m.IsGenerated && m.Approved.At.IsZero()
-	if !mayDownloadDraft || !isDraft || v.Shell.Options.SaveFile == nil {
+	if !mayDownloadDraft || !isDraft {
 		return nil
 	}
 
@@ -143,16 +147,7 @@ func (v *document) fileActions() (out []widget.MenuItem) {
 }
 
 func (v *document) supports(a officialdocs.Action) bool {
-	switch a {
-	case officialdocs.ActionSign:
-		return v.OpenSignDialog != nil
-	case officialdocs.ActionDownload, officialdocs.ActionDownloadArchival:
-		return v.Shell.Options.SaveFile != nil
-	case officialdocs.ActionUploadSigned, officialdocs.ActionAttachScan, officialdocs.ActionUploadText:
-		return v.Shell.Options.PickFiles != nil
-	}
-
-	return true
+	return a != officialdocs.ActionSign || signscreen.CanSign(v.Env)
 }
 
 // labelKey returns the translation key of an action's label, which for some actions depends on the document's state.
@@ -198,7 +193,7 @@ func (v *document) startRequest(busyKey string) func(error) {
 
 // afterSaving calls f once the server has this device's edits of the text.
 func (v *document) afterSaving(f func()) {
-	v.afterEditsAreSaved(documentKey{v.meetingID, v.ref}, f)
+	afterEditsAreSaved(v.Env, documentKey{v.meetingID, v.ref}, f)
 }
 
 // beforeSubmitting is like afterSaving, but asks first if there are warnings.
@@ -251,7 +246,16 @@ func (v *document) sign() {
 	} else if slices.Contains(v.view.MainActions, officialdocs.ActionAttachScan) {
 		onPaper = v.download
 	}
-	v.OpenSignDialog(v.view.Target, v.view.SignerRole, i18n.JoinWithDots(v.Title(), v.view.MeetingTitle), onPaper)
+	t := v.view.Target
+	v.Shell.Go(route.Signature{
+		Document: signing.Document{
+			MeetingID:     t.Meeting,
+			Ref:           t.Ref,
+			SigningTarget: protocol.SigningTarget{Version: t.Version, Hash: t.Hash, Role: v.view.SignerRole},
+		},
+		Title:   i18n.JoinWithDots(v.Title(), v.view.MeetingTitle),
+		OnPaper: onPaper,
+	})
 }
 
 func (v *document) addTimestamp() {
@@ -280,7 +284,7 @@ func (v *document) attachScan() { v.pickAndUpload(v.Official.AttachScan) }
 
 func (v *document) pickAndUpload(upload func(officialdocs.Target, session.UploadFile, func(error))) {
 	t := v.view.Target
-	v.Shell.Options.PickFiles(false, func(files []desk.File) {
+	v.Shell.Files.Pick(false, func(files []desk.File) {
 		if len(files) > 0 {
 			upload(
 				t,
@@ -338,5 +342,9 @@ func (v *document) confirmIssue(mail bool) {
 
 func (v *document) edit() {
 	v.reloadWhenShown = true
-	v.openEditor(documentKey{v.meetingID, v.ref}, false)
+	openEditor(v.Env, documentKey{v.meetingID, v.ref}, false)
+}
+
+func (v *document) addToLibrary(t officialdocs.Target) {
+	v.Shell.Go(route.LibraryCopy{Source: library.Source{Place: library.Place{MeetingID: t.Meeting}, OfficialHash: t.Hash}})
 }

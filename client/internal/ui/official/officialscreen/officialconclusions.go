@@ -3,6 +3,7 @@ package officialscreen
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/official"
@@ -41,7 +42,7 @@ func (v *document) buildOpenConclusions() (out []fyne.CanvasObject) {
 
 		out = append(out, widget.NewCard(data, func() {
 			v.reloadWhenShown = true
-			v.OpenConclusion(v.meetingID, i.ID)
+			v.Shell.Go(route.Conclusion{Meeting: v.meetingID, Item: i.ID})
 		}))
 	}
 

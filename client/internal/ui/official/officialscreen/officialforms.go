@@ -27,7 +27,7 @@ import (
 
 // stepForm is a screen that asks for the input of one step, such as a reason or a number.
 type stepForm struct {
-	shell.PanelView
+	pane.PanelView
 	shell                    *shell.Shell
 	title, help, submitLabel string
 	fields                   []*input.TextField
@@ -36,9 +36,13 @@ type stepForm struct {
 	otherButtons             []fyne.CanvasObject
 	// send validates the fields. If they are valid, it takes the step and passes the result to done, on any goroutine.
 	// Otherwise it sets an error on a field and returns false.
-	send    func(done func(error)) bool
-	draft   *pane.Draft // nil if the input is not worth saving
-	scroll  *widget.Scroll
+	send   func(done func(error)) bool
+	draft  *pane.Draft // nil if the input is not worth saving
+	scroll *widget.Scroll
+	model  stepFormModel
+}
+
+type stepFormModel struct {
 	busy    bool
 	failure string
 }
@@ -59,7 +63,7 @@ func (v *stepForm) open(s *shell.Shell) {
 
 func (v *stepForm) Title() string { return v.title }
 
-func (v *stepForm) Model() any { return []any{v.busy, v.failure} }
+func (v *stepForm) Model() any { return v.model }
 
 func (v *stepForm) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(v.help, widget.StyleBody)}
@@ -71,17 +75,17 @@ func (v *stepForm) Draw() fyne.CanvasObject {
 		objects = append(objects, f)
 	}
 
-	if v.failure != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerError, v.failure, "", nil))
+	if v.model.failure != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerError, v.model.failure, "", nil))
 	}
 
 	submit := widget.NewButton(v.submitLabel, widget.ButtonFilled, v.submit)
-	submit.SetEnabled(!v.busy)
+	submit.SetEnabled(!v.model.busy)
 	return v.shell.FormPage(v.scroll, objects, append(slices.Clip(v.otherButtons), submit)...)
 }
 
 func (v *stepForm) submit() {
-	if v.busy {
+	if v.model.busy {
 		return
 	}
 
@@ -89,24 +93,24 @@ func (v *stepForm) submit() {
 		f.SetError("")
 	}
 
-	v.failure = ""
-	v.busy = v.send(func(err error) {
+	v.model.failure = ""
+	v.model.busy = v.send(func(err error) {
 		mainthread.DoAfterTap(func() { v.showResult(err) })
 	})
 	v.shell.Redraw()
 }
 
 func (v *stepForm) showResult(err error) {
-	v.busy = false
+	v.model.busy = false
 	if err == nil && v.draft != nil {
 		v.draft.Discard()
 	}
 
 	switch {
-	case v.shell.TopView() != shell.View(v):
+	case v.shell.TopView() != pane.View(v):
 		v.shell.ShowCommandResult(err)
 	case err != nil:
-		v.failure = failureText(err)
+		v.model.failure = failureText(err)
 		v.shell.Update()
 	default:
 		v.shell.Pop()
@@ -164,7 +168,7 @@ func (v *document) newRemarkForm(titleKey, labelKey, helpKey, submitKey string, 
 		help:        i18n.T(helpKey),
 		submitLabel: i18n.T(submitKey),
 		fields:      []*input.TextField{field},
-		draft:       pane.NewDraft(v.Shell.Drafts, draftKey, field),
+		draft:       pane.NewDraft(v.Drafts, draftKey, field),
 	}
 
 	f.send = func(done func(error)) bool {
@@ -279,7 +283,7 @@ func (v *document) openNumberForm() {
 	f.fields = append(f.fields, serial, date)
 
 	if v.Agenda.Meetings().CanCreate {
-		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, v.OpenRegister)
+		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, func() { OpenRegister(v.Env) })
 		f.otherButtons = []fyne.CanvasObject{register}
 	}
 

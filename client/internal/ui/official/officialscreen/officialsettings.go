@@ -79,7 +79,7 @@ func (v *document) remove() {
 	}
 
 	v.Shell.Confirm(question, func() {
-		err := v.Commands.Submit(v.meetingID, meeting.RemoveOfficial{OfficialRef: v.ref})
+		err := v.Device.Submit(v.meetingID, meeting.RemoveOfficial{OfficialRef: v.ref})
 		v.Shell.ShowCommandResult(err)
 		if err == nil {
 			v.onRemoved()

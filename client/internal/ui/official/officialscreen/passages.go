@@ -129,6 +129,13 @@ func (o *openPassage) setText(text string) {
 	o.settingText = false
 }
 
+// controlsModel is what is shown below the passage that is being edited.
+type controlsModel struct {
+	passage        textedits.Passage // without the fields that change while the user types
+	hasText        bool
+	changedFigures []string
+}
+
 func (o *openPassage) update(p textedits.Passage) {
 	o.content = o.field
 	if p.Style == "table" {
@@ -138,16 +145,14 @@ func (o *openPassage) update(p textedits.Passage) {
 		o.setText(p.Text)
 	}
 
-	shown := p // without the fields that change while the user types
-	shown.Text = ""
-	shown.ETag = ""
+	m := controlsModel{passage: p, hasText: p.Text != "", changedFigures: p.ChangedFigures()}
+	m.passage.Text = ""
+	m.passage.ETag = ""
 	if !p.Conflict {
-		shown.ServerText = ""
+		m.passage.ServerText = ""
 	}
 
-	o.controls.RebuildIfChanged([]any{shown, p.Text == "", p.ChangedFigures()}, func() fyne.CanvasObject {
-		return o.editor.buildControls(p)
-	})
+	o.controls.RebuildIfChanged(m, func() fyne.CanvasObject { return o.editor.buildControls(m) })
 }
 
 // isInEditor is false for recorded data, which is chosen above the text or set by a later step.
@@ -230,7 +235,8 @@ func (v *editor) editButton(labelKey, id string, edit func(id string)) *widget.B
 }
 
 // buildControls returns what is shown below the passage that is being edited.
-func (v *editor) buildControls(p textedits.Passage) fyne.CanvasObject {
+func (v *editor) buildControls(m controlsModel) fyne.CanvasObject {
+	p := m.passage
 	edits := v.saver.edits
 	var buttons []fyne.CanvasObject
 	if p.CanAppend {
@@ -243,13 +249,13 @@ func (v *editor) buildControls(p textedits.Passage) fyne.CanvasObject {
 		buttons = append(buttons, v.editButton("editor.revert", p.ID, edits.Revert).WithIcon(icons.Undo2))
 	}
 
-	if p.Text != "" {
+	if m.hasText {
 		buttons = append(buttons,
 			v.editButton("official.leave_out", p.ID, func(id string) { edits.SetText(id, "") }).WithIcon(icons.Trash2),
 		)
 	}
 
-	if figures := strings.Join(p.ChangedFigures(), ", "); figures != "" && !p.NeedsReview() {
+	if figures := strings.Join(m.changedFigures, ", "); figures != "" && !p.NeedsReview() {
 		return widget.Column(
 			8,
 			widget.NewBanner(widget.BannerNotice, i18n.T("official.changed_figures", figures), "", nil),

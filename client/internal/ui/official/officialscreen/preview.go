@@ -12,11 +12,14 @@ import (
 	"strconv"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 
 	"fyne.io/fyne/v2"
@@ -33,8 +36,8 @@ type preview struct {
 	notice *pane.Component
 	object *fyne.Container
 
-	text     any // see show
-	revision int // increases with each other text
+	draft    *draftVersion // nil until show is called
+	revision int           // increases with each other draft
 	isBusy   bool
 	isClosed bool
 	err      error // of the latest request; nothing is fetched until the text changes or the user retries
@@ -48,10 +51,19 @@ func newPreview(host *pane.Host, key documentKey) *preview {
 	return p
 }
 
-// show fetches the pages again if text, which is anything that the pages depend on, has changed.
-func (p *preview) show(text any) {
-	if !reflect.DeepEqual(text, p.text) {
-		p.text = text
+// draftVersion is everything that the rendered pages depend on.
+type draftVersion struct {
+	text      int // see autosaver.textVersion
+	version   int
+	settings  official.Settings
+	issuing   org.Issuing
+	connState session.ConnState // a reconnection repeats a failed request
+}
+
+// show fetches the pages again if the draft has changed.
+func (p *preview) show(draft draftVersion) {
+	if !reflect.DeepEqual(&draft, p.draft) {
+		p.draft = &draft
 		p.reload()
 	}
 }

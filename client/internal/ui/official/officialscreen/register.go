@@ -11,6 +11,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -27,37 +28,42 @@ import (
 const cardsPageSize = 50
 
 // OpenRegister shows the official documents that the user may read. Those who prepare meetings also get every number of the office.
-func (a *Area) OpenRegister() {
+func OpenRegister(env shell.Env) {
 	v := &registerPage{
-		Area:          a,
-		maxCards:      cardsPageSize,
+		Env:           env,
+		model:         registerModel{maxCards: cardsPageSize},
 		scroll:        pane.NewScroll(),
-		keepsRegister: a.Agenda.Meetings().CanCreate,
+		keepsRegister: env.Agenda.Meetings().CanCreate,
 	}
 
-	v.table = a.Shell.NewRegister(v.Title(), v.open)
+	v.table = env.Shell.NewRegister(v.Title(), v.open)
 	v.table.Empty = v.buildEmpty
-	v.issued = a.Official.Issued()
-	v.waiting = a.Official.Inbox()
+	v.model.issued = env.Official.Issued()
+	v.model.waiting = env.Official.Inbox()
 
 	if v.keepsRegister {
-		v.numbers.Load(a.Shell.Host, protocol.GetNumberRegister.At().Query("year", protocol.AllYears), nil)
+		v.numbers.Load(env.Shell.Host, protocol.GetNumberRegister.At().Query("year", protocol.AllYears), nil)
 	}
 
-	a.Shell.Push(v)
+	env.Shell.Push(v)
 }
 
 type registerPage struct {
-	shell.BaseView
-	*Area
-	keepsRegister   bool
-	numbers         pane.Remote[protocol.NumberRegister]
+	pane.BaseView
+	shell.Env
+	keepsRegister bool
+	numbers       pane.Remote[protocol.NumberRegister]
+	model         registerModel
+	table         *table.Register
+	byRowID       map[string]officialdocs.InboxEntry
+	scroll        *widget.Scroll
+}
+
+type registerModel struct {
 	issued, waiting []officialdocs.InboxEntry
 	status          agenda.Status
-	table           *table.Register
-	byRowID         map[string]officialdocs.InboxEntry
+	numbersRevision int
 	maxCards        int
-	scroll          *widget.Scroll
 }
 
 func (v *registerPage) Title() string { return i18n.T("place.documents") }
@@ -74,17 +80,18 @@ func (v *registerPage) StartSearch() {
 }
 
 func (v *registerPage) Model() any {
-	before := []any{v.issued, v.waiting}
-	v.status = v.Agenda.Meetings().Status
-	v.issued = v.Official.Issued()
-	v.waiting = v.Official.Inbox()
+	before := v.model
+	v.model.status = v.Agenda.Meetings().Status
+	v.model.issued = v.Official.Issued()
+	v.model.waiting = v.Official.Inbox()
 
-	now := []any{v.issued, v.waiting}
-	if !reflect.DeepEqual(before, now) { // a document has taken a step
+	hasDocumentChanged := !reflect.DeepEqual(before.issued, v.model.issued) || !reflect.DeepEqual(before.waiting, v.model.waiting)
+	if hasDocumentChanged {
 		v.numbers.Reload()
 	}
 
-	return append(now, v.status, v.numbers.Revision)
+	v.model.numbersRevision = v.numbers.Revision
+	return v.model
 }
 
 func (v *registerPage) Draw() fyne.CanvasObject {
@@ -93,15 +100,15 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 	case v.hasTable():
 		v.fillTable()
 		if v.numbers.Err == nil || len(v.byRowID) == 0 {
-			return v.Shell.TablePage(h, v.status, v.table)
+			return v.Shell.TablePage(h, v.model.status, v.table)
 		}
-		return widget.WithNotices(v.Shell.TablePage(h, v.status, v.table), pane.BannerStack(v.numbers.Status()))
-	case len(v.issued) == 0:
-		return v.Shell.ListPage(h, v.status, v.scroll, v.buildEmpty())
+		return widget.WithNotices(v.Shell.TablePage(h, v.model.status, v.table), pane.BannerStack(v.numbers.Status()))
+	case len(v.model.issued) == 0:
+		return v.Shell.ListPage(h, v.model.status, v.scroll, v.buildEmpty())
 	}
 
 	h.Actions = append(h.Actions, widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search))
-	return v.Shell.ListPage(h, v.status, v.scroll, v.buildCards()...)
+	return v.Shell.ListPage(h, v.model.status, v.scroll, v.buildCards()...)
 }
 
 func (v *registerPage) buildEmpty() fyne.CanvasObject {
@@ -112,19 +119,21 @@ func (v *registerPage) buildEmpty() fyne.CanvasObject {
 }
 
 func (v *registerPage) buildCards() (rows []fyne.CanvasObject) {
-	for _, e := range v.issued[:min(len(v.issued), v.maxCards)] {
+	for _, e := range v.model.issued[:min(len(v.model.issued), v.model.maxCards)] {
 		data := documentCard(e.Row)
 		data.Subtitle = display.JoinWithDots(data.Subtitle, e.MeetingTitle)
 		data.Chips = nil
 		if e.IsNew {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))
 		}
-		rows = append(rows, widget.NewCard(data, func() { v.OpenFromList(e.Meeting, e.Ref, 0, e.IsExternal) }))
+		rows = append(rows, widget.NewCard(data, func() {
+			v.Shell.Go(route.ListedOfficialDocument{Meeting: e.Meeting, Ref: e.Ref, IsExternal: e.IsExternal})
+		}))
 	}
 
-	if len(v.issued) > v.maxCards {
+	if len(v.model.issued) > v.model.maxCards {
 		rows = append(rows, widget.NewWrappingRow(0, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {
-			v.maxCards += cardsPageSize
+			v.model.maxCards += cardsPageSize
 			v.Shell.Redraw()
 		})))
 	}
@@ -157,7 +166,7 @@ func (v *registerPage) rows() (out []registerRow) {
 		indexByKey[out[len(out)-1].key()] = len(out) - 1
 	}
 
-	for _, e := range slices.Concat(v.issued, v.waiting) {
+	for _, e := range slices.Concat(v.model.issued, v.model.waiting) {
 		if at, isListed := indexByKey[registerRow{InboxEntry: e}.key()]; isListed {
 			e.Date = out[at].Date
 			out[at].InboxEntry = e
@@ -228,7 +237,7 @@ func (r registerRow) cells() []table.Cell {
 
 func (v *registerPage) open(id string) {
 	if e := v.byRowID[id]; e.Meeting != "" {
-		v.OpenFromList(e.Meeting, e.Ref, 0, e.IsExternal)
+		v.Shell.Go(route.ListedOfficialDocument{Meeting: e.Meeting, Ref: e.Ref, IsExternal: e.IsExternal})
 		return
 	}
 	v.Shell.ShowToast(i18n.T("register.not_yours"))

@@ -14,25 +14,27 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/official/issuingform"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 )
 
 // openForm shows the form whose fields and Save function build sets up.
-func (a *Area) openForm(title, saveLabel string, build func(*form.Form) []fyne.CanvasObject) {
-	f := form.New(a.Shell.ScreenHost())
+func openForm(env shell.Env, title, saveLabel string, build func(*form.Form) []fyne.CanvasObject) {
+	f := form.New(env.Shell.ScreenHost())
 	f.Open(title, saveLabel, build(f)...)
 }
 
 func (v *document) openIssuingForm() {
 	m := v.view
-	v.openForm(i18n.T("issuing.choose_issuing"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
+	openForm(v.Env, i18n.T("issuing.choose_issuing"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		editor := issuingform.New(f, v.Official.Office(), m.Ref.Type, m.Issuing)
 		if m.RequiredIssuer != "" {
 			editor.FixIssuer(m.RequiredIssuer)
@@ -69,7 +71,7 @@ func (v *document) openIssuingForm() {
 
 func (v *document) openBlanksForm() {
 	m := v.view
-	v.openForm(i18n.T("issuing.fill_blanks"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
+	openForm(v.Env, i18n.T("issuing.fill_blanks"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("issuing.fill_blanks_help"), widget.StyleSecondary)}
 		fills := make([]string, len(m.Blanks))
 		inputs := make([]*form.Input, len(m.Blanks))
@@ -95,33 +97,34 @@ func (v *document) openBlanksForm() {
 }
 
 // addDocument creates a document, and shows it in place of the form.
-func (a *Area) addDocument(
+func addDocument(
+	env shell.Env,
 	f *form.Form,
 	meetingID string,
 	ref meeting.OfficialRef,
 	settings official.Settings,
 	source *session.UploadFile,
 ) {
-	a.Official.Configure(officialdocs.Target{Meeting: meetingID, Ref: ref, Version: 1}, settings, source,
-		f.BeginRequest(func() { a.OpenOfficial(meetingID, ref, 0) }))
+	env.Official.Configure(officialdocs.Target{Meeting: meetingID, Ref: ref, Version: 1}, settings, source,
+		f.BeginRequest(func() { env.Shell.Go(route.OfficialDocument{Meeting: meetingID, Ref: ref}) }))
 }
 
 // addOwnText asks for a Word or PDF file, and then for its kind, subject and audience.
-func (a *Area) addOwnText(meetingID string) {
-	a.Shell.Options.PickFiles(false, func(files []desk.File) {
+func addOwnText(env shell.Env, meetingID string) {
+	env.Shell.Files.Pick(false, func(files []desk.File) {
 		if len(files) > 0 {
-			a.openOwnTextForm(meetingID, session.UploadFile{Name: files[0].Name, Size: files[0].Size, Open: files[0].Open})
+			openOwnTextForm(env, meetingID, session.UploadFile{Name: files[0].Name, Size: files[0].Size, Open: files[0].Open})
 		}
 	})
 }
 
-func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
+func openOwnTextForm(env shell.Env, meetingID string, file session.UploadFile) {
 	var kinds []input.MenuOption
 	for _, kind := range official.AddableKinds() {
 		kinds = append(kinds, input.MenuOption{Label: i18n.T("official.kind." + string(kind))})
 	}
 
-	m := a.Agenda.Meeting(meetingID)
+	m := env.Agenda.Meeting(meetingID)
 	items := []meeting.ItemID{""}
 	audiences := []input.MenuOption{{Label: i18n.T("issuing.whole_meeting")}}
 	for _, i := range m.Items {
@@ -131,7 +134,7 @@ func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
 		}
 	}
 
-	a.openForm(i18n.T("issuing.add"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
+	openForm(env, i18n.T("issuing.add"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		kind := input.NewDropDown(i18n.T("issuing.kind"), kinds, -1, nil)
 		audience := input.NewDropDown(i18n.T("issuing.audience"), audiences, 0, nil)
 		key := uuid.NewString()
@@ -142,7 +145,7 @@ func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
 				return device.NewError("official_no_kind")
 			}
 			ref := meeting.OfficialRef{Type: official.AddableKinds()[kind.Selected()], Item: items[audience.Selected()], Key: key}
-			a.addDocument(f, meetingID, ref, official.Settings{Subject: subject.Value()}, &file)
+			addDocument(env, f, meetingID, ref, official.Settings{Subject: subject.Value()}, &file)
 			return nil
 		}
 
@@ -159,10 +162,10 @@ func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
 const statisticsSubject = "Thống kê hoạt động họp"
 
 // addStatistics asks for the period of a statistics report, and proposes the year so far.
-func (a *Area) addStatistics(meetingID string) {
-	now := a.Agenda.Meeting(meetingID).Now.Local()
+func addStatistics(env shell.Env, meetingID string) {
+	now := env.Agenda.Meeting(meetingID).Now.Local()
 	ref := meeting.OfficialRef{Type: official.Report, Key: uuid.NewString()}
-	a.openForm(i18n.T("issuing.add_statistics"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
+	openForm(env, i18n.T("issuing.add_statistics"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		addDate := func(labelKey string, value time.Time) (*form.Input, func() org.Date) {
 			in := f.AddInput(i18n.T(labelKey), "", form.FormatDate(value), true, len(time.DateOnly))
 			f.ConfigureAsDateInput(in)
@@ -176,7 +179,7 @@ func (a *Area) addStatistics(meetingID string) {
 		until, last := addDate("issuing.statistics_until", now)
 		f.Save = func() error {
 			period := org.Period{From: min(first(), last()), Until: max(first(), last())}
-			a.addDocument(f, meetingID, ref, official.Settings{Subject: statisticsSubject, Statistics: period}, nil)
+			addDocument(env, f, meetingID, ref, official.Settings{Subject: statisticsSubject, Statistics: period}, nil)
 			return nil
 		}
 

@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -30,7 +31,7 @@ const (
 // tab is the secretary's tab for the official documents of a meeting: their list, the selected one's text or details,
 // and its pages. Each part is a component, so that nothing is rebuilt around a field while the user types.
 type tab struct {
-	*Area
+	shell.Env
 	meetingID string
 	show      func()
 	isShown   func() bool
@@ -61,13 +62,13 @@ type selection struct {
 
 // NewTab returns the secretary's tab for documents. show brings it to the front, and isShown reports whether it is there.
 // The tab also has the methods NextStep, Reminder and Close.
-func (a *Area) NewTab(meetingID string, show func(), isShown func() bool) pane.Tab {
-	return a.newTab(meetingID, show, isShown)
+func NewTab(env shell.Env, meetingID string, show func(), isShown func() bool) pane.Tab {
+	return newTab(env, meetingID, show, isShown)
 }
 
-func (a *Area) newTab(meetingID string, show func(), isShown func() bool) *tab {
+func newTab(env shell.Env, meetingID string, show func(), isShown func() bool) *tab {
 	return &tab{
-		Area:       a,
+		Env:        env,
 		meetingID:  meetingID,
 		show:       show,
 		isShown:    isShown,
@@ -126,18 +127,18 @@ func (t *tab) indexOf(ref meeting.OfficialRef) int {
 
 // updateSelection selects the requested document, and the most urgent one if the selected one is gone.
 func (t *tab) updateSelection() {
-	switch isRequested := t.requested.meetingID == t.meetingID; {
-	case isRequested && t.indexOf(t.requested.ref) >= 0:
-		t.selectDocument(t.requested.ref)
-	case isRequested && t.requested.ref.Type == "", t.selection == nil, t.indexOf(t.doc.ref) < 0:
+	requested := stateOf(t.Env).requested
+	switch isRequested := requested.meetingID == t.meetingID; {
+	case isRequested && t.indexOf(requested.ref) >= 0:
+		t.selectDocument(requested.ref)
+	case isRequested && requested.ref.Type == "", t.selection == nil, t.indexOf(t.doc.ref) < 0:
 		at := firstDue(t.rows)
 		if !wasHeld(t.meeting) {
 			at = t.indexOf(meeting.OfficialRef{Type: official.Invitation})
 		}
-		pending := t.requested
 		t.selectDocument(t.rows[max(at, 0)].Ref)
-		if pending.ref.Type != "" { // a new document may not have arrived yet
-			t.requested = pending
+		if requested.ref.Type != "" { // a new document may not have arrived yet
+			stateOf(t.Env).requested = requested
 		}
 	}
 }
@@ -151,7 +152,7 @@ func firstDue(rows []officialdocs.Row) int {
 }
 
 func (t *tab) selectDocument(ref meeting.OfficialRef) {
-	t.requested = documentKey{}
+	stateOf(t.Env).requested = documentKey{}
 	if t.selection != nil && t.doc.ref == ref {
 		return
 	}
@@ -159,8 +160,8 @@ func (t *tab) selectDocument(ref meeting.OfficialRef) {
 	t.Close()
 	key := documentKey{t.meetingID, ref}
 	t.selection = &selection{
-		doc:          t.newDocument(key, t.isShown),
-		saver:        t.autosaverFor(key),
+		doc:          newDocument(t.Env, key, t.isShown),
+		saver:        autosaverFor(t.Env, key),
 		preview:      newPreview(t.Shell.Host, key),
 		switcher:     pane.NewComponent(),
 		head:         pane.NewComponent(),
@@ -173,7 +174,7 @@ func (t *tab) selectDocument(ref meeting.OfficialRef) {
 
 func (t *tab) setEditable(isEditable bool) {
 	if isEditable && t.editor == nil {
-		t.editor = t.newEditor(t.saver, t.foot.Object())
+		t.editor = newEditor(t.Env, t.saver, t.foot.Object())
 	} else if !isEditable && t.editor != nil {
 		t.editor.close()
 		t.editor = nil
@@ -193,57 +194,78 @@ func (t *tab) hasList() bool { return t.isWiderThan(minWidthForList) && !t.Shell
 
 func (t *tab) isWide() bool { return t.isWiderThan(minWidthForPage) && !t.Shell.IsCramped() }
 
-// rebuildChanged updates the components. model is that of the selected document.
-func (t *tab) rebuildChanged(model any) {
-	m := t.doc.view
-	isEditing := t.editor != nil
+// detailsModel is the model of the selected document's details, and of the notices below its editor.
+type detailsModel struct {
+	document         documentModel
+	isEditing        bool
+	phase            meeting.Phase
+	itemWithoutTasks meeting.ItemID
+}
+
+// listModel is the model of the list of documents, or of the drop-down in its place.
+type listModel struct {
+	rows     []officialdocs.Row
+	selected meeting.OfficialRef
+}
+
+// columnsModel is the model of the tab's layout.
+type columnsModel struct {
+	isWide, hasList, showsText bool
+	picker                     listModel // it has no rows if hasList is true
+}
+
+// rebuildChanged updates the components for the selected document.
+func (t *tab) rebuildChanged(doc documentModel) {
+	switcher := t.loadSwitcher()
+	head := headModel{isShown: t.hasList(), row: doc.view.Row, issuing: doc.view.Issuing, isApproved: !doc.view.Approved.At.IsZero()}
+	details := detailsModel{document: doc, isEditing: t.editor != nil, phase: t.meeting.Phase, itemWithoutTasks: t.firstWithoutTasks().ID}
 	changed := slices.Contains([]bool{
-		t.switcher.RebuildIfChanged([]any{t.sides(), t.side, isEditing, len(m.Remarks), t.Shell.IsCramped()}, t.buildSwitcher),
-		t.head.RebuildIfChanged([]any{m.Row, m.Issuing, t.hasList()}, t.buildHead),
-		t.foot.RebuildIfChanged([]any{model, isEditing, t.meeting.Phase, t.firstWithoutTasks().ID}, t.buildFoot),
+		t.switcher.RebuildIfChanged(switcher, func() fyne.CanvasObject { return t.buildSwitcher(switcher) }),
+		t.head.RebuildIfChanged(head, func() fyne.CanvasObject { return t.buildHead(head) }),
+		t.foot.RebuildIfChanged(details, t.buildFoot),
 	}, true)
 
-	if isEditing {
+	if details.isEditing {
 		t.body.RebuildIfChanged("editor", t.editor.root.Object)
 	} else {
-		t.body.RebuildIfChanged([]any{model, t.meeting.Phase, t.firstWithoutTasks().ID}, t.buildDetails)
+		t.body.RebuildIfChanged(details, t.buildDetails)
+	}
+	t.updatePage(doc)
+
+	list := listModel{rows: t.rows, selected: t.doc.ref}
+	columns := columnsModel{isWide: t.isWide(), hasList: t.hasList(), showsText: t.side == sideText, picker: list}
+	if columns.hasList {
+		t.list.RebuildIfChanged(list, func() fyne.CanvasObject { return t.buildList(list) })
+		columns.picker.rows = nil
 	}
 
-	t.updatePage(model)
-	layout := []any{m.Ref, t.isWide(), t.hasList(), t.side == sideText}
-	if t.hasList() {
-		t.list.RebuildIfChanged([]any{t.rows, m.Ref}, t.buildList)
-	} else {
-		layout = append(layout, t.rows)
-	}
-
-	if !t.root.RebuildIfChanged(layout, t.buildColumns) && changed {
+	if !t.root.RebuildIfChanged(columns, func() fyne.CanvasObject { return t.buildColumns(columns) }) && changed {
 		t.root.Object().Refresh()
 	}
 }
 
-func (t *tab) buildColumns() fyne.CanvasObject {
+func (t *tab) buildColumns(m columnsModel) fyne.CanvasObject {
 	onGrey := func(o fyne.CanvasObject) fyne.CanvasObject {
 		return widget.NewBar(o).WithColors(theme.GreyBackground, "")
 	}
 	var parts []pane.Part
 
 	top := widget.Column(0, t.switcher.Object())
-	if !t.hasList() {
-		pickerRow := widget.Row(4, 0, t.buildPicker(), t.menuButton())
+	if !m.hasList {
+		pickerRow := widget.Row(4, 0, t.buildPicker(m.picker), t.menuButton())
 		top = widget.Column(0, widget.WithPadding(16, 6, pickerRow), t.switcher.Object())
 	} else if !t.isSingle {
 		parts = []pane.Part{{Object: t.list.Object(), Width: 232}}
 	}
 
-	if t.isWide() {
+	if m.isWide {
 		text := widget.NewBar(widget.NewTopMiddleBottomLayout(t.head.Object(), t.body.Object(), nil))
 		page := onGrey(widget.NewTopMiddleBottomLayout(top, t.page.Object(), nil))
 		return pane.Split(append(parts, pane.Part{Object: text, Share: 0.52}, pane.Part{Object: page, Share: 0.48})...)
 	}
 
 	shown := onGrey(t.page.Object())
-	if t.side == sideText {
+	if m.showsText {
 		top.Add(t.head.Object())
 		shown = t.body.Object()
 	}
@@ -252,18 +274,18 @@ func (t *tab) buildColumns() fyne.CanvasObject {
 	return pane.Split(append(parts, pane.Part{Object: column, Share: 1})...)
 }
 
-func (t *tab) buildList() fyne.CanvasObject {
+func (t *tab) buildList(m listModel) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	for _, r := range t.rows {
+	for _, r := range m.rows {
 		data := widget.CardData{
 			Title:       display.OfficialName(r),
 			Chips:       []*widget.Chip{widget.NewChip(listState(r))},
-			Selected:    r.Ref == t.doc.ref,
+			Selected:    r.Ref == m.selected,
 			Compact:     true,
 			ChipsBelow:  true,
 			ClampsTitle: true,
 		}
-		objects = append(objects, widget.NewCard(data, func() { t.openInTab(documentKey{t.meetingID, r.Ref}) }))
+		objects = append(objects, widget.NewCard(data, func() { openInTab(t.Env, documentKey{t.meetingID, r.Ref}) }))
 	}
 
 	add := widget.NewButton(i18n.T("issuing.add"), widget.ButtonPlain, func() {
@@ -276,12 +298,12 @@ func (t *tab) buildList() fyne.CanvasObject {
 }
 
 // buildPicker returns the list as a drop-down.
-func (t *tab) buildPicker() fyne.CanvasObject {
+func (t *tab) buildPicker(m listModel) fyne.CanvasObject {
 	if t.isSingle {
 		return widget.Column(0)
 	}
 
-	rows := t.rows
+	rows := m.rows
 	options := make([]input.MenuOption, len(rows))
 	for i, r := range rows {
 		kind := i18n.T("official.kind." + string(r.Ref.Type))
@@ -292,7 +314,7 @@ func (t *tab) buildPicker() fyne.CanvasObject {
 		}
 	}
 
-	return input.NewDropDown("", options, t.indexOf(t.doc.ref), func(i int) { t.openInTab(documentKey{t.meetingID, rows[i].Ref}) })
+	return input.NewDropDown("", options, t.indexOf(m.selected), func(i int) { openInTab(t.Env, documentKey{t.meetingID, rows[i].Ref}) })
 }
 
 // listState is like display.OfficialState, but names the pending step of an approved document. A text that nobody has touched is grey.
@@ -309,19 +331,21 @@ func listState(r officialdocs.Row) (string, widget.ChipKind) {
 
 // listActions returns the actions that add a document.
 func (t *tab) listActions() (out []widget.MenuItem) {
-	if t.Shell.Options.PickFiles != nil {
-		out = append(out, widget.MenuItem{Icon: icons.Upload, Label: i18n.T("issuing.add_file"), Run: func() { t.addOwnText(t.meetingID) }})
-	}
+	out = append(out, widget.MenuItem{
+		Icon:  icons.Upload,
+		Label: i18n.T("issuing.add_file"),
+		Run:   func() { addOwnText(t.Env, t.meetingID) },
+	})
 	return append(out, widget.MenuItem{
 		Icon:  icons.ChartColumn,
 		Label: i18n.T("issuing.add_statistics"),
-		Run:   func() { t.addStatistics(t.meetingID) },
+		Run:   func() { addStatistics(t.Env, t.meetingID) },
 	})
 }
 
 // DossierSection lists the documents that a meeting's dossier has or lacks. missing names those that it lacks.
-func (a *Area) DossierSection(meetingID string) (section display.Section, missing []string) {
-	rows := slices.DeleteFunc(a.Official.Rows(meetingID), func(r officialdocs.Row) bool {
+func DossierSection(env shell.Env, meetingID string) (section display.Section, missing []string) {
+	rows := slices.DeleteFunc(env.Official.Rows(meetingID), func(r officialdocs.Row) bool {
 		return !r.IsDue && r.State != official.Issued && r.Ref.Type != official.VoteProtocol // a draft protocol is archived unsigned
 	})
 	for _, r := range rows {
@@ -332,7 +356,8 @@ func (a *Area) DossierSection(meetingID string) (section display.Section, missin
 
 	return display.Section{Model: rows, Draw: func() (out []fyne.CanvasObject) {
 		for _, r := range rows {
-			out = append(out, widget.NewCard(documentCard(r), func() { a.OpenOfficial(meetingID, r.Ref, 0) }))
+			open := func() { env.Shell.Go(route.OfficialDocument{Meeting: meetingID, Ref: r.Ref}) }
+			out = append(out, widget.NewCard(documentCard(r), open))
 		}
 		return out
 	}}, missing
@@ -340,18 +365,21 @@ func (a *Area) DossierSection(meetingID string) (section display.Section, missin
 
 // editorPage shows a tab for one document that has no meeting page, such as that of a poll.
 type editorPage struct {
-	shell.LiveView
+	pane.LiveView
 	*tab
-	step          pane.Step
-	hasSubscribed bool // see OpenFromList
+	model         editorPageModel
+	runStep       func() // nil if no step waits for the user
+	hasSubscribed bool   // see openFromList
 }
 
-func (a *Area) openEditor(key documentKey, hasSubscribed bool) {
-	p := &editorPage{tab: a.newTab(key.meetingID, a.Shell.Update, func() bool { return true }), hasSubscribed: hasSubscribed}
+type editorPageModel struct{ title, stepLabel string }
+
+func openEditor(env shell.Env, key documentKey, hasSubscribed bool) {
+	p := &editorPage{tab: newTab(env, key.meetingID, env.Shell.Update, func() bool { return true }), hasSubscribed: hasSubscribed}
 	p.isSingle = true
 	p.selectDocument(key.ref)
-	p.doc.onRemoved = a.Shell.Pop
-	a.Shell.Push(p)
+	p.doc.onRemoved = env.Shell.Pop
+	env.Shell.Push(p)
 }
 
 func (p *editorPage) Close() {
@@ -365,14 +393,16 @@ func (p *editorPage) Title() string { return p.doc.Title() }
 
 func (p *editorPage) Model() any {
 	p.Refresh()
-	p.step = p.selectedStep()
-	return []any{p.Title(), p.step.Label, p.Shell.Window.Canvas().Size().Width}
+	step := p.selectedStep()
+	p.runStep = step.Run
+	p.model = editorPageModel{title: p.Title(), stepLabel: step.Label}
+	return p.model
 }
 
 func (p *editorPage) Draw() fyne.CanvasObject {
-	h := widget.PageHeader{Title: p.Title()}
-	if p.step.Run != nil {
-		h.Actions = []fyne.CanvasObject{widget.NewButton(p.step.Label, widget.ButtonFilled, p.step.Run)}
+	h := widget.PageHeader{Title: p.model.title}
+	if p.runStep != nil {
+		h.Actions = []fyne.CanvasObject{widget.NewButton(p.model.stepLabel, widget.ButtonFilled, p.runStep)}
 	}
 	return p.Shell.ActionPage(h, p.Object())
 }

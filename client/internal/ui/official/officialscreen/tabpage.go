@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/shared/domain/official"
 )
 
@@ -75,23 +76,42 @@ func (t *tab) showSide(s side) {
 	t.Shell.Refresh()
 }
 
-// buildSwitcher returns the choice of a side, unless there is only one or the menu has them.
-func (t *tab) buildSwitcher() fyne.CanvasObject {
+// switcherModel is the choice of a side. It is zero if there is only one side, or the menu has them.
+type switcherModel struct {
+	sides    []side
+	labels   []string
+	selected int
+}
+
+func (t *tab) loadSwitcher() switcherModel {
 	sides := t.sides()
 	if len(sides) < 2 || t.Shell.IsCramped() {
+		return switcherModel{}
+	}
+
+	m := switcherModel{sides: sides, selected: slices.Index(sides, t.side)}
+	for _, s := range sides {
+		m.labels = append(m.labels, t.sideName(s))
+	}
+
+	return m
+}
+
+func (t *tab) buildSwitcher(m switcherModel) fyne.CanvasObject {
+	if len(m.sides) == 0 {
 		return nil
 	}
+	return widget.WithPadding(16, 6, input.NewChoice(m.labels, m.selected, func(i int) { t.showSide(m.sides[i]) }))
+}
 
-	var labels []string
-	for _, s := range sides {
-		labels = append(labels, t.sideName(s))
-	}
-
-	return widget.WithPadding(16, 6, input.NewChoice(labels, slices.Index(sides, t.side), func(i int) { t.showSide(sides[i]) }))
+// sideModel is the model of a side that shows the document's remarks or its file.
+type sideModel struct {
+	side     side
+	document documentModel
 }
 
 // updatePage shows the draft as long as its text can change, and then the file. model is that of the document.
-func (t *tab) updatePage(model any) {
+func (t *tab) updatePage(model documentModel) {
 	doc := t.doc
 	m := t.doc.view
 	awaitsApproval := m.Step == official.StepApprove || (m.State == official.Submitted && !m.IsGenerated)
@@ -100,11 +120,11 @@ func (t *tab) updatePage(model any) {
 	switch {
 	case t.side == sideText: // the page is not shown
 	case t.side == sideRemarks:
-		t.page.RebuildIfChanged([]any{t.side, model}, func() fyne.CanvasObject {
+		t.page.RebuildIfChanged(sideModel{t.side, model}, func() fyne.CanvasObject {
 			return pane.FillScrollWithColumn(t.remarkScroll, pane.ListWidth, doc.buildRemarks()...)
 		})
 	case doc.pages != nil && (isFinal || t.side == sideMarks):
-		t.page.RebuildIfChanged([]any{t.side, model}, t.buildFile)
+		t.page.RebuildIfChanged(sideModel{t.side, model}, t.buildFile)
 	case !t.hasText():
 		t.page.RebuildIfChanged("none", func() fyne.CanvasObject {
 			return pane.ScrollColumn(widget.EmptyState(icons.FileText, i18n.T("editor.not_held"), "", nil))
@@ -112,7 +132,13 @@ func (t *tab) updatePage(model any) {
 	default:
 		t.page.RebuildIfChanged("draft", func() fyne.CanvasObject { return t.preview.object })
 		if t.editor == nil || t.saver.loaded {
-			t.preview.show([]any{t.saver.textVersion, m.Version, m.Settings, m.Issuing, m.Status.ConnState})
+			t.preview.show(draftVersion{
+				text:      t.saver.textVersion,
+				version:   m.Version,
+				settings:  m.Settings,
+				issuing:   m.Issuing,
+				connState: m.Status.ConnState,
+			})
 		}
 	}
 }
@@ -129,7 +155,7 @@ func (t *tab) buildFile() fyne.CanvasObject {
 		return b
 	}
 
-	read := widget.NewButton(i18n.T("issuing.read"), widget.ButtonPlain, func() { t.OpenReader(doc.readerOptions(page)) })
+	read := widget.NewButton(i18n.T("issuing.read"), widget.ButtonPlain, func() { readerscreen.OpenWith(t.Env, doc.readerOptions(page)) })
 	bar := widget.NewWrappingRow(
 		4,
 		turn(icons.ChevronLeft, "reader.previous", page-1),

@@ -12,14 +12,17 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/office/taskscreen"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 )
 
 // workStage is one of the steps that a tab shows above a document.
@@ -83,7 +86,7 @@ func (t *tab) NextStep() pane.Step {
 	}
 
 	return pane.Step{Label: i18n.T(stages[stageOf(r)].verbKey) + " " + strings.ToLower(kind), Run: func() {
-		t.requested = documentKey{t.meetingID, r.Ref}
+		stateOf(t.Env).requested = documentKey{t.meetingID, r.Ref}
 		t.show()
 	}}
 }
@@ -124,7 +127,7 @@ func (t *tab) missingText() string {
 // Reminder names the first item whose conclusion gives tasks that are not assigned, or is empty.
 func (t *tab) Reminder() string {
 	for _, i := range t.Agenda.Meeting(t.meetingID).Items {
-		if i.Conclusion.Text != "" && t.LacksTasks(t.meetingID, i.ID) {
+		if i.Conclusion.Text != "" && taskscreen.LacksTasks(t.Env, t.meetingID, i.ID) {
 			return i18n.T("issuing.lacks_tasks_short", i.Number)
 		}
 	}
@@ -138,7 +141,7 @@ func (t *tab) buildTasksBanner() []fyne.CanvasObject {
 		return nil
 	}
 	return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("issuing.lacks_tasks", item.Number), i18n.T("task.give"),
-		func() { t.OpenConclusion(t.meetingID, item.ID) })}
+		func() { t.Shell.Go(route.Conclusion{Meeting: t.meetingID, Item: item.ID}) })}
 }
 
 // isSignedByChair reports whether the meeting's chair is a document's default signer.
@@ -156,7 +159,7 @@ func (t *tab) firstWithoutTasks() agenda.ItemRow {
 	if ref := t.doc.ref; ref.Type == official.Notice && ref.Key == "" {
 		for _, i := range t.meeting.Items {
 			isInNotice := i.ID == ref.Item || (ref.Item == "" && !i.Restricted)
-			if isInNotice && i.Conclusion.Text != "" && t.LacksTasks(t.meetingID, i.ID) {
+			if isInNotice && i.Conclusion.Text != "" && taskscreen.LacksTasks(t.Env, t.meetingID, i.ID) {
 				return i
 			}
 		}
@@ -197,23 +200,28 @@ func (t *tab) hasHeaderButton() bool {
 	return t.isSingle || t.meeting.Phase == meeting.Closed || t.meeting.Phase == meeting.Published
 }
 
+type headModel struct {
+	isShown, isApproved bool
+	row                 officialdocs.Row
+	issuing             org.Issuing
+}
+
 // buildHead returns the stages and the menu, and the issuer and the signer while they can be chosen.
-func (t *tab) buildHead() fyne.CanvasObject {
-	if !t.hasList() {
+func (t *tab) buildHead(m headModel) fyne.CanvasObject {
+	if !m.isShown {
 		return nil
 	}
 
-	m := t.doc.view
 	trail := widget.NewWrappingRow(6)
 	for s := range workStage(len(stages)) {
-		if s == stageNumber && !m.Ref.Type.IsNumbered() {
+		if s == stageNumber && !m.row.Ref.Type.IsNumbered() {
 			continue
 		}
 
 		style := widget.StyleBody.Colored(theme.SecondaryTextColor)
-		if s == stageOf(m.Row) && m.State == official.Issued {
+		if s == stageOf(m.row) && m.row.State == official.Issued {
 			style = widget.StyleStrong.Colored(theme.PositiveColor)
-		} else if s == stageOf(m.Row) {
+		} else if s == stageOf(m.row) {
 			style = widget.StyleStrong.Colored(theme.AccentColor)
 		}
 
@@ -225,15 +233,15 @@ func (t *tab) buildHead() fyne.CanvasObject {
 	}
 
 	objects := []fyne.CanvasObject{widget.Row(8, 0, trail, t.menuButton())}
-	if m.Approved.At.IsZero() {
+	if !m.isApproved {
 		office := t.Official.Office()
 		signer := ""
-		if isSignedByChair(m.Ref) {
+		if isSignedByChair(m.row.Ref) {
 			signer = i18n.T("issuing.signed_by_chair")
 		}
 		objects = append(objects,
-			pane.EqualColumnsOrStack(theme.Gap, 160, t.issuingField("issuer.issuer", office.Org.Units[m.Issuing.Issuer].Name),
-				t.issuingField("issuer.signer", cmp.Or(office.People[m.Issuing.Signer].Name, signer))),
+			pane.EqualColumnsOrStack(theme.Gap, 160, t.issuingField("issuer.issuer", office.Org.Units[m.issuing.Issuer].Name),
+				t.issuingField("issuer.signer", cmp.Or(office.People[m.issuing.Signer].Name, signer))),
 			widget.Column(0),
 		)
 	}
@@ -286,7 +294,7 @@ func (t *tab) menu() (out []widget.MenuItem) {
 func (t *tab) correct() {
 	if editor := t.editor; editor != nil {
 		editor.closePassage()
-		t.openCorrections(t.meetingID, editor.saver.reload)
+		openCorrections(t.Env, t.meetingID, editor.saver.reload)
 	}
 }
 
@@ -328,7 +336,7 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 
 	if items := t.unconcluded(); len(items) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerInfo, t.unconcludedText(), i18n.T("conclusion.write"),
-			func() { t.OpenConclusion(t.meetingID, items[0].ID) }))
+			func() { t.Shell.Go(route.Conclusion{Meeting: t.meetingID, Item: items[0].ID}) }))
 	}
 
 	objects = append(objects, t.buildTasksBanner()...)

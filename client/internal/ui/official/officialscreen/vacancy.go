@@ -26,16 +26,16 @@ func vacancyText(v officialdocs.Vacancy) string {
 	return i18n.T(vacancyTextKeys[v.Role].problem, name)
 }
 
-func (a *Area) buildVacancyBanner(meetingID string, v officialdocs.Vacancy) fyne.CanvasObject {
+func buildVacancyBanner(env shell.Env, meetingID string, v officialdocs.Vacancy) fyne.CanvasObject {
 	return widget.NewBanner(widget.BannerNotice, vacancyText(v), i18n.T("issuing.vacancy_choose"), func() {
-		a.Shell.Push(&vacancyPage{Area: a, meetingID: meetingID, vacancy: v, scroll: pane.NewScroll()})
+		env.Shell.Push(&vacancyPage{Env: env, meetingID: meetingID, vacancy: v, scroll: pane.NewScroll()})
 	})
 }
 
 // vacancyPage lets a secretary choose who approves or prepares minutes that have nobody to do so.
 type vacancyPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	meetingID string
 	vacancy   officialdocs.Vacancy
 	scroll    *widget.Scroll
@@ -43,7 +43,7 @@ type vacancyPage struct {
 
 func (v *vacancyPage) Title() string { return i18n.T("issuing.vacancy_choose") }
 
-func (v *vacancyPage) Model() any { return i18n.CurrentLanguage() }
+func (v *vacancyPage) Model() any { return nil }
 
 func (v *vacancyPage) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(vacancyText(v.vacancy), widget.StyleBody)}
@@ -75,7 +75,7 @@ func (v *vacancyPage) confirm(p meeting.Participant) {
 	}
 
 	v.Shell.Confirm(question, func() {
-		err := v.Commands.Submit(v.meetingID, meeting.SetParticipant{Participant: p.WithRole(v.vacancy.Role)})
+		err := v.Device.Submit(v.meetingID, meeting.SetParticipant{Participant: p.WithRole(v.vacancy.Role)})
 		v.Shell.Pop()
 		if err != nil {
 			v.Shell.ShowCommandResult(err)

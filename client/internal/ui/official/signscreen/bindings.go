@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/official/signing"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -19,24 +20,24 @@ import (
 
 // bindingsPage lists the certificates that the user may confirm or revoke.
 type bindingsPage struct {
-	shell.DeskPanelView
-	*Area
+	pane.DeskPanelView
+	shell.Env
 	all    pane.Remote[protocol.Bindings]
 	scroll *widget.Scroll
 }
 
-// OpenBindings shows whose certificates are whose.
-func (a *Area) OpenBindings() {
-	v := &bindingsPage{Area: a, scroll: pane.NewScroll()}
-	a.Shell.Push(v)
-	v.all.Load(a.Shell.Host, protocol.ListBindings.At(), nil)
+var _ = shell.Handle(openBindings)
+
+// openBindings shows whose certificates are whose.
+func openBindings(env shell.Env, _ route.SigningKeys) {
+	v := &bindingsPage{Env: env, scroll: pane.NewScroll()}
+	env.Shell.Push(v)
+	v.all.Load(env.Shell.Host, protocol.ListBindings.At(), nil)
 }
 
 func (v *bindingsPage) Title() string { return i18n.T("bindings.title") }
 
-func (v *bindingsPage) Model() any {
-	return []any{v.all.Revision, i18n.CurrentLanguage(), theme.Scale()}
-}
+func (v *bindingsPage) Model() any { return v.all.Revision }
 
 func (v *bindingsPage) Draw() fyne.CanvasObject {
 	objects := append(v.all.Status(), helpText(i18n.T("bindings.help")))

@@ -15,10 +15,12 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/official/signing"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -27,10 +29,37 @@ import (
 	"phonghop/shared/protocol"
 )
 
+// CanSign reports whether this device has a way to sign. A tablet's browser has none, because VGCA SignService runs
+// only on computers.
+func CanSign(env shell.Env) bool {
+	d := fyne.CurrentDevice()
+	return len(env.Signing.SigningMethods()) > 0 && (!d.IsBrowser() || !render.IsPhoneOrTablet())
+}
+
+var _ = shell.Handle(openSignature)
+
+// openSignature shows the page for signing a document. The page closes itself after signing. CanSign must be true.
+func openSignature(env shell.Env, r route.Signature) {
+	v := &signPage{
+		Env:      env,
+		document: r.Document,
+		title:    r.Title,
+		onPaper:  r.OnPaper,
+		scroll:   pane.NewScroll(),
+		secret:   input.NewPasswordField(i18n.T("sign.pin"), ""),
+	}
+
+	v.secret.OnSubmitted = func(string) { v.sign() }
+	v.secret.OnCancelled = env.Shell.GoBack
+	v.state.choice = env.Signing.LastChoice(r.Document.Role)
+	env.Shell.Push(v)
+	v.selectMethod(v.method())
+}
+
 // signPage asks how to sign, and for the PIN. It starts with the person's last choice and with the PIN field focused.
 type signPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	document signing.Document
 	title    string
 	onPaper  func() // may be nil
@@ -71,7 +100,7 @@ func (v *signPage) textFor(signatureKey, sealKey string) string {
 
 func (v *signPage) Title() string { return v.textFor("sign.title", "sign.seal_title") }
 
-func (v *signPage) Model() any { return []any{v.state, i18n.CurrentLanguage(), theme.Scale()} }
+func (v *signPage) Model() any { return v.state }
 
 func (v *signPage) Close() {
 	v.closed = true
@@ -208,7 +237,7 @@ func (v *signPage) buildKeyFile() fyne.CanvasObject {
 		card.Title = filepath.Base(path)
 	}
 	return widget.NewCard(card, func() {
-		v.PickKeyFile(func(path string) {
+		v.Shell.Files.PickKeyFile(func(path string) {
 			v.change(func() { v.state.choice.FilePath = path })
 		})
 	})
@@ -245,7 +274,7 @@ func (v *signPage) change(apply func()) {
 
 	apply()
 	v.Shell.Update()
-	if v.Shell.TopView() == shell.View(v) && !v.state.signing && v.method() != signing.SignService {
+	if v.Shell.TopView() == pane.View(v) && !v.state.signing && v.method() != signing.SignService {
 		v.Shell.Window.Canvas().Focus(v.secret.Focusable())
 		if v.state.problem == "" {
 			v.scroll.ScrollIntoView(v.secret)
@@ -297,7 +326,7 @@ func (v *signPage) findCertificates() {
 }
 
 func (v *signPage) chooseImage() {
-	v.Shell.Options.PickFiles(false, func(files []desk.File) {
+	v.Shell.Files.Pick(false, func(files []desk.File) {
 		if len(files) == 0 {
 			return
 		}
@@ -407,7 +436,7 @@ func (v *signPage) signWith(secret string) {
 				return
 			}
 
-			if v.Shell.TopView() == shell.View(v) {
+			if v.Shell.TopView() == pane.View(v) {
 				v.Shell.Pop()
 			}
 

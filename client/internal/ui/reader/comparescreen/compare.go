@@ -8,12 +8,25 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
+
+var _ = shell.Handle(openComparison)
+
+// openComparison compares two versions of a document: the one that r.At refers to, and r.OldVersion. It starts at the page of r.At.
+func openComparison(env shell.Env, r route.VersionComparison) {
+	c := newComparePage(env, r.Meeting, r.At)
+	if i := slices.IndexFunc(c.versions, func(v reader.VersionRow) bool { return v.Number == r.OldVersion }); i >= 0 {
+		c.older = c.versions[i]
+	}
+	env.Shell.Push(c)
+}
 
 // comparePage shows two versions of a document and turns their pages together. Normally an old page is paired with the new
 // page that has the same text. Until the text mapping is loaded, or after the user shifts the pages by hand, pages are
@@ -33,7 +46,7 @@ type comparePage struct {
 }
 
 // newComparePage compares the version at position with the previous one, starting at its page.
-func newComparePage(a *Area, meetingID string, position agenda.Position) *comparePage {
+func newComparePage(env shell.Env, meetingID string, position agenda.Position) *comparePage {
 	c := &comparePage{
 		meetingID:  meetingID,
 		item:       position.Item,
@@ -41,7 +54,7 @@ func newComparePage(a *Area, meetingID string, position agenda.Position) *compar
 		pagePairs:  []pagePair{{0, max(position.Place.Page, 1)}},
 	}
 
-	_, c.versions = a.Reader.Versions(meetingID, c.item, c.documentID)
+	_, c.versions = env.Reader.Versions(meetingID, c.item, c.documentID)
 	for i, v := range c.versions {
 		if i > 0 && (i == len(c.versions)-1 || v.Number == position.Place.Version) {
 			c.older = c.versions[i-1]
@@ -51,7 +64,7 @@ func newComparePage(a *Area, meetingID string, position agenda.Position) *compar
 	}
 
 	c.panes = panes{
-		area:      a,
+		env:       env,
 		title:     i18n.T("compare.title"),
 		cursors:   [2]display.Cursor{versionCursor{c, 0}, versionCursor{c, 1}},
 		caption:   c.versionLabel,
@@ -121,7 +134,7 @@ func (c *comparePage) selectOlderVersion(v reader.VersionRow) {
 	c.older = v
 	c.manualPageOffset = 0
 	c.pairsPagesByOffset = false
-	c.area.Shell.Redraw()
+	c.env.Shell.Redraw()
 }
 
 // versionCursor is one side of the current pair of pages: 0 for the older version, and 1 for the newer.
@@ -131,7 +144,7 @@ type versionCursor struct {
 }
 
 func (c versionCursor) View() reader.View {
-	v := c.area.Reader.ViewAt(c.meetingID, c.position(c.side))
+	v := c.env.Reader.ViewAt(c.meetingID, c.position(c.side))
 	v.HasPreviousPage = c.currentPairIndex > 0
 	v.HasNextPage = c.currentPairIndex < len(c.pagePairs)-1
 	return v

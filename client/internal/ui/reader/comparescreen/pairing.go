@@ -82,7 +82,7 @@ func (c *comparePage) recomputePagePairs() {
 	was := c.currentPair()
 	rows := pairByOffset(c.older.PageCount, c.newer.PageCount, c.manualPageOffset)
 	if !c.pairsPagesByOffset {
-		pages, known := c.area.Reader.PageMapping(c.meetingID, c.item, c.documentID, c.older.Number, c.newer.Number)
+		pages, known := c.env.Reader.PageMapping(c.meetingID, c.item, c.documentID, c.older.Number, c.newer.Number)
 		if known && len(pages) == c.older.PageCount {
 			rows = pairByContent(pages, c.newer.PageCount)
 		}
@@ -143,7 +143,7 @@ func (c *comparePage) showPairAtIndex(rowIndex int) {
 		c.currentPairIndex = rowIndex
 	}
 
-	c.area.Shell.ShowCommandResult(err)
+	c.env.Shell.ShowCommandResult(err)
 }
 
 // shiftOlderVersionPages offsets the pages of the older version by delta, relative to the newer version. From then on,
@@ -155,6 +155,6 @@ func (c *comparePage) shiftOlderVersionPages(delta int) {
 		c.manualPageOffset = to - p.newerPage
 		c.recomputePagePairs()
 		c.currentPairIndex = c.indexOfPair(pagePair{to, p.newerPage})
-		c.area.Shell.Redraw()
+		c.env.Shell.Redraw()
 	}
 }

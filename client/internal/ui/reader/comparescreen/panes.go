@@ -11,24 +11,30 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
 )
 
 // panes is a screen with two readers under one toolbar, which acts on the one that was touched last. A narrow window shows
 // only that one.
 type panes struct {
-	shell.FullWindowView
-	display.Reader // the active one, which gets the keys
-	area           *Area
-	title          string
-	readers        [2]display.Reader
-	cursors        [2]display.Cursor
-	views          [2]reader.View
-	active         int
-	caption        func(side int) string
+	pane.FullWindowView
+	env     shell.Env
+	title   string
+	readers [2]*readerscreen.Page
+	cursors [2]display.Cursor
+	views   [2]reader.View
+	model   panesModel
+	caption func(side int) string
 	// lacksPage reports whether a side has no page that corresponds to the other side's. It is nil for two documents, which
 	// also scroll separately.
 	lacksPage func(side int) bool
+}
+
+type panesModel struct {
+	active   int // the side that gets the keys
+	readers  [2]any
+	captions [2]string
 }
 
 func (p *panes) addReaders(meetingID string, menu func() []widget.MenuItem) {
@@ -40,38 +46,52 @@ func (p *panes) addReaders(meetingID string, menu func() []widget.MenuItem) {
 			}
 		}}
 		o.File.Meeting = meetingID
-		p.readers[side] = p.area.EmbedReader(o)
+		p.readers[side] = readerscreen.Embed(p.env, o)
 	}
 
-	p.active = 1
-	p.Reader = p.readers[1]
+	p.model.active = 1
 }
 
 func (p *panes) activate(side int) {
-	if side != p.active {
-		p.active = side
-		p.Reader = p.readers[side]
-		p.area.Shell.Refresh()
+	if side != p.model.active {
+		p.model.active = side
+		p.env.Shell.Refresh()
 	}
 }
 
 func (p *panes) isPortrait() bool {
-	size := p.area.Shell.Window.Canvas().Size()
+	size := p.env.Shell.Window.Canvas().Size()
 	return size.Height > size.Width
 }
 
 func (p *panes) showsBoth() bool {
 	const minWidth = 720 // at 100 % scale
-	return p.area.Shell.Window.Canvas().Size().Width >= theme.Scaled(minWidth)
+	return p.env.Shell.Window.Canvas().Size().Width >= theme.Scaled(minWidth)
 }
 
 func (p *panes) Model() any {
-	p.ShareToolWith(p.readers[1-p.active])
+	p.activeReader().ShareToolWith(p.readers[1-p.model.active])
 	p.views = [2]reader.View{p.cursors[0].View(), p.cursors[1].View()}
-	return []any{p.active, p.readers[0].Model(), p.readers[1].Model(), p.caption(0), p.caption(1)}
+	p.model.readers = [2]any{p.readers[0].Model(), p.readers[1].Model()}
+	p.model.captions = [2]string{p.caption(0), p.caption(1)}
+	return p.model
 }
 
 func (p *panes) Title() string { return p.title }
+
+func (p *panes) activeReader() *readerscreen.Page { return p.readers[p.model.active] }
+
+func (p *panes) TypedKey(e *fyne.KeyEvent) { p.activeReader().TypedKey(e) }
+
+func (p *panes) TypedRune(r rune) { p.activeReader().TypedRune(r) }
+
+func (p *panes) Back() bool { return p.activeReader().Back() }
+
+// StartSearch implements shell.SearchShortcutHandler.
+func (p *panes) StartSearch() { p.activeReader().StartSearch() }
+
+// CopySelection implements shell.CopyShortcutHandler.
+func (p *panes) CopySelection() { p.activeReader().CopySelection() }
 
 func (p *panes) Close() {
 	for _, r := range p.readers {
@@ -100,22 +120,22 @@ func (p *panes) Draw() fyne.CanvasObject {
 	var body fyne.CanvasObject
 	switch {
 	case !p.showsBoth():
-		body = widget.NewTopMiddleBottomLayout(pane.EqualHalves(tabs[0], tabs[1]), areas[p.active], nil)
+		body = widget.NewTopMiddleBottomLayout(pane.EqualHalves(tabs[0], tabs[1]), areas[p.model.active], nil)
 	case p.isPortrait():
 		body = container.NewGridWithRows(2, half(0), half(1))
 	default:
 		body = pane.EqualHalves(half(0), half(1))
 	}
 
-	s := p.area.Shell
-	top := widget.NewHeaderBar(widget.CompactHeight, i18n.T("common.back"), s.Pop, nil, p.FloorItems()...)
-	return widget.NewTopMiddleBottomLayout(top, s.WithStatus(body, p.views[0].Status), toolbars[p.active])
+	s := p.env.Shell
+	top := widget.NewHeaderBar(widget.CompactHeight, i18n.T("common.back"), s.Pop, nil, p.activeReader().FloorItems()...)
+	return widget.NewTopMiddleBottomLayout(top, s.WithStatus(body, p.views[0].Status), toolbars[p.model.active])
 }
 
 // buildTab returns the caption of a side, which makes that side the active one.
 func (p *panes) buildTab(side int) fyne.CanvasObject {
-	title := widget.NewBarTitle(p.caption(side), p.views[side].Document.Title)
-	if side != p.active {
+	title := widget.NewBarTitle(p.model.captions[side], p.views[side].Document.Title)
+	if side != p.model.active {
 		title.OnPress = func() { p.activate(side) }
 		return widget.NewBar(widget.WithPadding(4, 0, title)).WithColors(theme.CardBackground, "")
 	}

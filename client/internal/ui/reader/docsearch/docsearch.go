@@ -11,6 +11,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -22,8 +23,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Service is the part of reader.Service that this package uses.
-type Service interface {
+// Searcher is reader.Service, or the search in a single file.
+type Searcher interface {
 	// Search starts a search in the documents of a meeting. SearchResults returns the results so far.
 	Search(meetingID string, scope reader.SearchScope, query string) error
 	SearchResults(meetingID string) reader.SearchView
@@ -45,11 +46,9 @@ type SearchPanel struct {
 	MaxListedHits      int               // number of hits listed
 	CurrentHitIndex    int               // index of the current hit, or -1
 	View               reader.SearchView // the results that Model last loaded
-	// OpenItem opens the agenda item of a hit that is not on a page. It must be set before the panel is drawn.
-	OpenItem func(meetingID string, item meeting.ItemID)
 
 	shell               *shell.Shell
-	service             Service
+	service             Searcher
 	meetingID           string
 	currentDocumentHash func() string
 	openHit             func(index int, hit reader.SearchHit)
@@ -59,7 +58,7 @@ type SearchPanel struct {
 // New returns a Finder for a meeting and restores the last search in that meeting. The hash function returns the hash
 // of the open document, or "" if there is none. The open function displays a hit; it also receives the hit's index
 // among all hits, or -1 for one of the user's notes.
-func New(s *shell.Shell, service Service, meetingID string, hash func() string, open func(int, reader.SearchHit)) *SearchPanel {
+func New(s *shell.Shell, service Searcher, meetingID string, hash func() string, open func(int, reader.SearchHit)) *SearchPanel {
 	f := &SearchPanel{
 		shell:               s,
 		service:             service,
@@ -286,7 +285,7 @@ func (f *SearchPanel) openOwnHit(h protocol.MeetingHit) {
 			},
 		})
 	case item != "":
-		f.OpenItem(f.meetingID, item)
+		f.shell.Go(route.Meeting{ID: f.meetingID, Item: item})
 	}
 }
 

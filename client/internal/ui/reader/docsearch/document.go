@@ -20,7 +20,7 @@ func NewForDocument(ctx context.Context, s *shell.Shell, shown func() (display.D
 	return New(s, &documentSearch{ctx: ctx, shell: s, shown: shown, cancel: func() {}}, "", func() string { return "" }, open)
 }
 
-// documentSearch implements Service for one document. Its fields belong to the main goroutine.
+// documentSearch implements Searcher for one document. Its fields belong to the main goroutine.
 type documentSearch struct {
 	ctx      context.Context // ends with the reader
 	shell    *shell.Shell

@@ -13,7 +13,7 @@ import (
 
 // Screen shows a search of a meeting's documents in the whole window.
 type Screen struct {
-	shell.FullWindowView
+	pane.FullWindowView
 	Panel *SearchPanel
 
 	shell     *shell.Shell
@@ -31,15 +31,15 @@ type screenModel struct {
 	CurrentHitIndex, MaxListedHits int
 }
 
-// Model implements shell.View.
+// Model implements pane.View.
 func (v *Screen) Model() any {
 	return screenModel{View: v.Panel.Model(), CurrentHitIndex: v.Panel.CurrentHitIndex, MaxListedHits: v.Panel.MaxListedHits}
 }
 
-// Title implements shell.View.
+// Title implements pane.View.
 func (v *Screen) Title() string { return i18n.T("search.title") }
 
-// Close implements shell.View.
+// Close implements pane.View.
 func (v *Screen) Close() { v.Panel.Close() }
 
 // TypedRune sends typing to the query field.
@@ -48,7 +48,7 @@ func (v *Screen) TypedRune(r rune) {
 	v.Panel.QueryField.Focusable().TypedRune(r)
 }
 
-// Draw implements shell.View.
+// Draw implements pane.View.
 func (v *Screen) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(display.ReaderBackLabel(v.meetingID), v.shell.Pop, i18n.T("search.title"))
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.Panel.Draw()...), nil)

@@ -26,8 +26,8 @@ const meetingsOpenedAtOnce = 3
 
 // allPage shows the summaries of the shelves and meetings in which the user has notes.
 type allPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	data     allModel
 	pictures *pictureLoader
 	opened   map[string]*list // by meeting ID
@@ -37,14 +37,15 @@ type allModel struct {
 	library.NoteList
 	IsLoading bool
 	ErrorCode string
+	Lists     map[string]listModel // of the opened meetings, by ID
 }
 
 // OpenAll shows the user's notes in all meetings.
-func (a *Area) OpenAll() {
-	v := &allPage{Area: a, pictures: newPictureLoader(pane.NewScroll()), opened: map[string]*list{}}
-	a.Shell.Push(v)
+func OpenAll(env shell.Env) {
+	v := &allPage{Env: env, pictures: newPictureLoader(pane.NewScroll()), opened: map[string]*list{}}
+	env.Shell.Push(v)
 	v.loadMore()
-	a.Shell.Refresh()
+	env.Shell.Refresh()
 }
 
 func (v *allPage) loadMore() {
@@ -58,7 +59,7 @@ func (v *allPage) loadMore() {
 		mainthread.DoAfterTap(func() {
 			v.data.IsLoading = false
 			v.data.ErrorCode = device.ErrorCode(err)
-			if err == nil && slices.Contains(v.Shell.Views(), shell.View(v)) {
+			if err == nil && slices.Contains(v.Shell.Views(), pane.View(v)) {
 				v.add(next)
 			}
 			v.Shell.Update()
@@ -81,7 +82,7 @@ func (v *allPage) add(next library.NoteList) {
 }
 
 func (v *allPage) open(meetingID string) {
-	v.opened[meetingID] = newList(v.Area, meetingID, v.pictures)
+	v.opened[meetingID] = newList(v.Env, meetingID, v.pictures)
 	v.Device.OpenMeeting(meetingID)
 }
 
@@ -92,14 +93,14 @@ func (v *allPage) Close() {
 }
 
 func (v *allPage) Model() any {
-	lists := map[string]any{}
+	v.data.Lists = map[string]listModel{}
 	for id, l := range v.opened {
 		if v.Shell.NeedsFullRedraw() { // a screen above this one may have left the meeting
 			v.Device.OpenMeeting(id)
 		}
-		lists[id] = l.load()
+		v.data.Lists[id] = l.load()
 	}
-	return []any{v.data, lists}
+	return v.data
 }
 
 func (v *allPage) Title() string { return i18n.T("place.notes") }
@@ -120,7 +121,7 @@ func (v *allPage) Draw() fyne.CanvasObject {
 	case v.data.IsLoading:
 		objects = append(objects, secondary("common.loading"))
 	case v.data.Next > 0:
-		objects = append(objects, v.moreButton(v.loadMore))
+		objects = append(objects, moreButton(v.Env, v.loadMore))
 	case len(v.data.Meetings) == 0:
 		objects = append(objects, emptyState(nil))
 	}
@@ -138,7 +139,7 @@ func (v *allPage) buildMeeting(m protocol.MeetingNotes) fyne.CanvasObject {
 
 	if l := v.opened[id]; l != nil {
 		body := secondary("common.loading")
-		if l.summary.IsLoaded {
+		if l.model.summary.IsLoaded {
 			body = l.draw()
 		}
 		return widget.WithPadding(0, 6, widget.Column(theme.Gap, widget.NewText(title, widget.StyleHeading), body))

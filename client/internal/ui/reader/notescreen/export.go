@@ -11,25 +11,32 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/reader/annotations"
-	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/notesummary"
 	"phonghop/shared/protocol"
 )
 
-// saveActions returns the button that saves the summary as a PDF, if there are notes and the device can save files.
+// windowState is what the package keeps between its screens; see shell.State.
+type windowState struct {
+	exportProgress *annotations.DownloadProgress // of the running export of all documents, or nil
+}
+
+func stateOf(env shell.Env) *windowState { return shell.State[windowState](env.Shell) }
+
+// saveActions returns the button that saves the summary as a PDF, if there are notes.
 func (l *list) saveActions() []fyne.CanvasObject {
-	if l.Shell.Options.SaveFile == nil || !slices.ContainsFunc(l.summary.Items, func(i notesummary.Item) bool { return !i.IsEmpty() }) {
+	if !slices.ContainsFunc(l.model.summary.Items, func(i notesummary.Item) bool { return !i.IsEmpty() }) {
 		return nil
 	}
 
 	b := widget.NewButton(i18n.T("summary.save"), widget.ButtonTinted, func() {
-		l.isSavingPDF = true
+		l.model.isSavingPDF = true
 		pane.Fetch(l.Shell.Host, protocol.GetNoteSummary.At(l.meetingID), func(file protocol.File, err error) {
-			l.isSavingPDF = false
+			l.model.isSavingPDF = false
 			if err == nil {
 				l.Shell.Host.Save(file.Name, file.Data, l.Shell.Host.Lifecycle.MainThreadCallback(l.Shell.ShowCommandResult))
 			}
@@ -38,7 +45,7 @@ func (l *list) saveActions() []fyne.CanvasObject {
 		l.Shell.Update()
 	}).WithIcon(icons.Download)
 
-	b.SetEnabled(!l.isSavingPDF)
+	b.SetEnabled(!l.model.isSavingPDF)
 	return []fyne.CanvasObject{b}
 }
 
@@ -50,46 +57,42 @@ func (l *list) exportAllButton() fyne.CanvasObject {
 	}
 
 	label := i18n.T("ink.take_all")
-	if t := l.exportProgress; t != nil {
+	if t := l.model.exportProgress; t != nil {
 		label = i18n.T("ink.taking_all", min(t.AttemptedCount+1, max(t.TotalCount, 1)), max(t.TotalCount, 1))
 	}
 
 	b := widget.NewButton(label, widget.ButtonPlain, l.chooseFolder).WithIcon(icons.Download)
-	b.SetEnabled(l.exportProgress == nil)
+	b.SetEnabled(l.model.exportProgress == nil)
 	return b
 }
 
-func (a *Area) fileDialogs() filepicker.FileDialogs {
-	return filepicker.FileDialogs{Window: a.Shell.Window, Messages: a.Shell}
-}
-
 func (l *list) chooseFolder() {
-	l.fileDialogs().PickTargetFolder(func(path string) { l.exportAll(exportFolder{storage.NewFileURI(path)}) })
+	l.Shell.Files.PickTargetFolder(func(path string) { l.exportAll(exportFolder{storage.NewFileURI(path)}) })
 }
 
 // exportAll exports the annotated documents to a folder. It continues after the screen closes and reports the result
 // in a toast.
 func (l *list) exportAll(folder exportFolder) {
-	if l.exportProgress != nil {
+	if stateOf(l.Env).exportProgress != nil {
 		return
 	}
 
-	a := l.Area
-	l.exportProgress = &annotations.DownloadProgress{}
-	a.Shell.Redraw()
+	env := l.Env
+	stateOf(l.Env).exportProgress = &annotations.DownloadProgress{}
+	env.Shell.Redraw()
 
-	a.Notes.DownloadAll(l.meetingID, folder, func(t annotations.DownloadProgress) {
+	env.Annotations.DownloadAll(l.meetingID, folder, func(t annotations.DownloadProgress) {
 		mainthread.DoAfterTap(func() {
-			l.exportProgress = &t
+			stateOf(l.Env).exportProgress = &t
 			if t.Finished {
-				l.exportProgress = nil
+				stateOf(l.Env).exportProgress = nil
 				if t.ErrorCode == "" {
-					a.fileDialogs().ShowSavedFolder(t.AttemptedCount, filepath.FromSlash(folder.Path()))
+					env.Shell.Files.ShowSavedFolder(t.AttemptedCount, filepath.FromSlash(folder.Path()))
 				} else {
-					a.Shell.ShowToast(exportSummary(t))
+					env.Shell.ShowToast(exportSummary(t))
 				}
 			}
-			a.Shell.Redraw()
+			env.Shell.Redraw()
 		})
 	})
 }

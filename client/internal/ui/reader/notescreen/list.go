@@ -11,11 +11,14 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/reader/annotations"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/readerscreen"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/notesummary"
@@ -26,42 +29,49 @@ const pagesPerStep = 30
 
 // list is the summary of one meeting.
 type list struct {
-	*Area
+	shell.Env
 	meetingID string
 	isPanel   bool // it closes when the user opens an entry
 	pictures  *pictureLoader
 	content   *pane.Component
 
-	summary                    annotations.Summary
-	maxPages, totalPages       int
-	pages                      map[pageKey]*page // the listed ones
-	revision                   int               // counts the changes of their content
-	isLoadingText, isSavingPDF bool
+	model         listModel
+	totalPages    int
+	pages         map[pageKey]*page // the listed ones
+	isLoadingText bool
 }
 
-func newList(a *Area, meetingID string, pictures *pictureLoader) *list {
+type listModel struct {
+	summary        annotations.Summary
+	maxPages       int
+	revision       int // counts the changes of the listed pages' content
+	isSavingPDF    bool
+	exportProgress *annotations.DownloadProgress // see windowState
+}
+
+func newList(env shell.Env, meetingID string, pictures *pictureLoader) *list {
 	return &list{
-		Area:      a,
+		Env:       env,
 		meetingID: meetingID,
 		pictures:  pictures,
 		content:   pane.NewComponent(),
-		maxPages:  pagesPerStep,
+		model:     listModel{maxPages: pagesPerStep},
 	}
 }
 
 // load updates the list and returns its model. It drops what it holds of pages that have left the summary.
-func (l *list) load() any {
+func (l *list) load() listModel {
 	old := l.pages
-	l.summary = l.Notes.Summary(l.meetingID)
+	l.model.summary = l.Annotations.Summary(l.meetingID)
 
 	l.pages = map[pageKey]*page{}
 	l.totalPages = 0
 	var listed []*page
-	for _, item := range l.summary.Items {
+	for _, item := range l.model.summary.Items {
 		for _, d := range item.Documents {
 			for _, noted := range d.Pages {
 				l.totalPages++
-				if l.totalPages > l.maxPages {
+				if l.totalPages > l.model.maxPages {
 					continue
 				}
 
@@ -79,23 +89,20 @@ func (l *list) load() any {
 	}
 
 	l.loadText(listed)
-	return l.model()
-}
-
-func (l *list) model() any {
-	return []any{l.summary, l.maxPages, l.revision, l.isSavingPDF, l.exportProgress, pane.CurrentDisplaySettings()}
+	l.model.exportProgress = stateOf(l.Env).exportProgress
+	return l.model
 }
 
 func (l *list) draw() fyne.CanvasObject {
-	l.content.RebuildIfChanged(l.model(), l.build)
+	l.content.RebuildIfChanged(l.model, l.build)
 	return l.content.Object()
 }
 
 func (l *list) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	listed := 0
-	for _, item := range l.summary.Items {
-		if item.IsEmpty() || (listed >= l.maxPages && l.totalPages > l.maxPages) {
+	for _, item := range l.model.summary.Items {
+		if item.IsEmpty() || (listed >= l.model.maxPages && l.totalPages > l.model.maxPages) {
 			continue
 		}
 
@@ -126,7 +133,7 @@ func (l *list) withActions(objects []fyne.CanvasObject) fyne.CanvasObject {
 		above = below
 	}
 
-	if l.summary.OffersSpeakingNotes && len(l.summary.Items) > 0 {
+	if l.model.summary.OffersSpeakingNotes && len(l.model.summary.Items) > 0 {
 		write = widget.NewButton(i18n.T("summary.speaking_write"), widget.ButtonTinted, l.chooseItemToSpeakOn).WithIcon(icons.Pencil)
 		above.Add(write)
 	}
@@ -140,8 +147,8 @@ func (l *list) withActions(objects []fyne.CanvasObject) fyne.CanvasObject {
 		objects = slices.Insert(objects, 0, fyne.CanvasObject(above))
 	}
 
-	if l.totalPages > l.maxPages {
-		objects = append(objects, l.moreButton(func() { l.maxPages += pagesPerStep }))
+	if l.totalPages > l.model.maxPages {
+		objects = append(objects, moreButton(l.Env, func() { l.model.maxPages += pagesPerStep }))
 	}
 	if b := l.exportAllButton(); b != nil && l.totalPages > 0 {
 		below.Add(b)
@@ -154,10 +161,10 @@ func emptyState(action *widget.Button) fyne.CanvasObject {
 	return widget.EmptyState(icons.Pencil, i18n.T("library.no_notes"), i18n.T("library.notes_help"), action)
 }
 
-func (a *Area) moreButton(showMore func()) fyne.CanvasObject {
+func moreButton(env shell.Env, showMore func()) fyne.CanvasObject {
 	return widget.NewWrappingRow(0, widget.NewButton(i18n.T("library.more_notes"), widget.ButtonTinted, func() {
 		showMore()
-		a.Shell.Update()
+		env.Shell.Update()
 	}))
 }
 
@@ -241,12 +248,12 @@ func (l *list) openEntry(d notesummary.Document, e *entry) {
 		l.Shell.ShowToast(i18n.T("summary.replaced"))
 	case d.IsFile:
 		file := session.DocumentRef{Meeting: l.meetingID, Item: p.item, Hash: p.notes.Hash}
-		l.OpenReader(display.ReaderOptions{File: reader.File{DocumentRef: file, Title: d.Title}, FirstPage: p.at.Page})
+		readerscreen.OpenWith(l.Env, display.ReaderOptions{File: reader.File{DocumentRef: file, Title: d.Title}, FirstPage: p.at.Page})
 	default:
 		if l.isPanel {
 			l.Shell.Pop()
 		}
-		l.ShowInReader(l.meetingID, agenda.Position{Item: p.item, Place: p.at}, e.Box)
+		l.Shell.Go(route.MarkedArea{Meeting: l.meetingID, At: agenda.Position{Item: p.item, Place: p.at}, Box: e.Box})
 	}
 }
 

@@ -88,7 +88,7 @@ func (l *list) loadText(pages []*page) {
 
 		load := &textLoad{page: p, err: errorByHash[p.notes.Hash]}
 		if load.err == nil {
-			load.doc, load.err = l.LoadDocument(l.meetingID, p.item, p.notes.Hash)
+			load.doc, load.err = display.LoadedDocument(l.Reader.Document(l.meetingID, p.item, p.notes.Hash))
 		}
 
 		errorByHash[p.notes.Hash] = load.err
@@ -117,7 +117,7 @@ func (l *list) fetchText(loads []*textLoad) {
 	mainthread.DoAfterTap(func() {
 		for _, load := range loads {
 			if load.apply() {
-				l.revision++
+				l.model.revision++
 			}
 		}
 		l.isLoadingText = false

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -18,12 +19,14 @@ import (
 	"phonghop/shared/notesummary"
 )
 
-// EditSpeakingNote opens the editor of the user's speaking note on an agenda item.
-func (a *Area) EditSpeakingNote(meetingID string, item meeting.ItemID) {
-	note := a.Notes.SpeakingNote(meetingID, item)
+var _ = shell.Handle(editSpeakingNote)
+
+// editSpeakingNote opens the editor of the user's speaking note on an agenda item.
+func editSpeakingNote(env shell.Env, r route.SpeakingNote) {
+	note := env.Annotations.SpeakingNote(r.Meeting, r.Item)
 	field := input.NewTextArea(i18n.T("summary.speaking_private"), "", 8)
 	field.SetTextAndMoveToEnd(note.Text)
-	draft := pane.NewDraft(a.Shell.Drafts, "speaking/"+meetingID+"/"+string(item), field)
+	draft := pane.NewDraft(env.Drafts, "speaking/"+r.Meeting+"/"+string(r.Item), field)
 
 	submit := func() bool {
 		if len([]rune(field.Text())) > notes.MaxSpeakingNoteText {
@@ -35,17 +38,17 @@ func (a *Area) EditSpeakingNote(meetingID string, item meeting.ItemID) {
 			return true
 		}
 
-		if err := a.Notes.SetSpeakingNote(meetingID, item, field.Text()); err != nil {
+		if err := env.Annotations.SetSpeakingNote(r.Meeting, r.Item, field.Text()); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return false
 		}
 
 		draft.Discard()
-		a.Shell.ScheduleUpdate()
+		env.Shell.ScheduleUpdate()
 		return true
 	}
 
-	a.Shell.ShowForm(shell.FormDialog{
+	env.Shell.ShowForm(shell.FormDialog{
 		Title:       i18n.T("summary.speaking"),
 		SubmitLabel: i18n.T("common.save"),
 		Submit:      submit,
@@ -54,8 +57,8 @@ func (a *Area) EditSpeakingNote(meetingID string, item meeting.ItemID) {
 }
 
 // SpeakingNoteSection returns the row of an agenda item that leads to its speaking note.
-func (a *Area) SpeakingNoteSection(meetingID string, item meeting.ItemID) display.Section {
-	note := a.Notes.SpeakingNote(meetingID, item)
+func SpeakingNoteSection(env shell.Env, meetingID string, item meeting.ItemID) display.Section {
+	note := env.Annotations.SpeakingNote(meetingID, item)
 	return display.Section{Model: note, Draw: func() []fyne.CanvasObject {
 		if !note.IsOffered {
 			return nil
@@ -65,7 +68,7 @@ func (a *Area) SpeakingNoteSection(meetingID string, item meeting.ItemID) displa
 			data.Title = i18n.T("summary.speaking")
 			data.Subtitle = preview(note.Text)
 		}
-		return []fyne.CanvasObject{widget.NewCard(data, func() { a.EditSpeakingNote(meetingID, item) })}
+		return []fyne.CanvasObject{widget.NewCard(data, func() { env.Shell.Go(route.SpeakingNote{Meeting: meetingID, Item: item}) })}
 	}}
 }
 
@@ -76,19 +79,19 @@ func preview(text string) string {
 
 func (l *list) speakingNoteCard(item notesummary.Item) fyne.CanvasObject {
 	content := widget.Column(2, secondary("summary.speaking"), pane.Paragraphs(item.SpeakingNote, widget.StyleBody))
-	return widget.NewTightPanel(newRow("", content, func() { l.EditSpeakingNote(l.meetingID, item.ID) }))
+	return widget.NewTightPanel(newRow("", content, func() { l.Shell.Go(route.SpeakingNote{Meeting: l.meetingID, Item: item.ID}) }))
 }
 
 func (l *list) chooseItemToSpeakOn() {
 	var menu []widget.MenuItem
-	for _, item := range l.summary.Items {
+	for _, item := range l.model.summary.Items {
 		if item.ID == official.RouteItem {
 			continue
 		}
 		menu = append(menu, widget.MenuItem{
 			Icon:  icons.Pencil,
 			Label: display.Truncate(itemHeading(item), 80),
-			Run:   func() { l.EditSpeakingNote(l.meetingID, item.ID) },
+			Run:   func() { l.Shell.Go(route.SpeakingNote{Meeting: l.meetingID, Item: item.ID}) },
 		})
 	}
 

@@ -12,7 +12,7 @@ import (
 // bookmarkList manages the user's bookmarks.
 type bookmarkList struct {
 	*readerCore
-	readerService ReaderService
+	readerService *reader.Service
 }
 
 // list returns the bookmarks to which the reader can go while the pages panel is open, otherwise nil.

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -19,16 +20,8 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/ink"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
-
-// changeService is the part of reader.Service that this package uses. No method blocks.
-type changeService interface {
-	Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, versions []reader.VersionRow)
-	VersionReadBefore(meetingID string, doc meeting.LayerID, version int) int
-	Changes(meetingID string, item meeting.ItemID, oldHash, newHash string) (*protocol.Changes, error)
-}
 
 // rowsPerStep is how many changes are listed at first, and added by "show more".
 const rowsPerStep = 30
@@ -37,12 +30,11 @@ const rowsPerStep = 30
 // the reader shows another version or document.
 type changePanel struct {
 	Shell     *shell.Shell
-	Service   changeService
+	Service   *reader.Service
 	MeetingID string
 
-	ShowArea       func(agenda.Position, ink.Box)
-	OpenSideBySide func(meetingID string, position agenda.Position, oldVersion int)
-	Close          func()
+	ShowArea func(agenda.Position, ink.Box)
+	Close    func()
 
 	state         changePanelState
 	position      agenda.Position
@@ -192,7 +184,7 @@ func (p *changePanel) Draw() []fyne.CanvasObject {
 
 	if s.LastAllowedPage == 0 {
 		out = append(out, widget.NewButton(i18n.T("changes.side_by_side"), widget.ButtonTinted, func() {
-			p.OpenSideBySide(p.MeetingID, p.position, s.Old.Number)
+			p.Shell.Go(route.VersionComparison{Meeting: p.MeetingID, At: p.position, OldVersion: s.Old.Number})
 		}).WithIcon(icons.PanelLeft))
 	}
 

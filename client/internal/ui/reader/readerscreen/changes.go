@@ -4,18 +4,19 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/ink"
 )
 
-func newChangeList(core *readerCore, a *Area, navigator *areaNavigator) *changePanel {
+func newChangeList(core *readerCore, env shell.Env, navigator *areaNavigator) *changePanel {
 	return &changePanel{
-		Shell:          core.shell,
-		Service:        a.Changes,
-		MeetingID:      core.meetingID,
-		OpenSideBySide: a.OpenVersionComparison,
-		Close:          core.panels.close,
+		Shell:     core.shell,
+		Service:   env.Reader,
+		MeetingID: core.meetingID,
+		Close:     core.panels.close,
 		ShowArea: func(at agenda.Position, box ink.Box) {
 			if core.panels.coversPage() {
 				core.panels.dismiss()
@@ -28,14 +29,13 @@ func newChangeList(core *readerCore, a *Area, navigator *areaNavigator) *changeP
 // documentVersions leads from the shown document to its latest version.
 type documentVersions struct {
 	*readerCore
-	readerService ReaderService
-	changeService changeService
+	readerService *reader.Service
 	changes       *changePanel
 }
 
 func (v *documentVersions) hasVersions() bool {
 	at := v.position.current().Position
-	_, all := v.changeService.Versions(v.meetingID, at.Item, at.Place.Document)
+	_, all := v.readerService.Versions(v.meetingID, at.Item, at.Place.Document)
 	return len(all) > 1 && !v.position.isIndependent()
 }
 

@@ -1,30 +1,19 @@
 package readerscreen
 
 import (
-	"fyne.io/fyne/v2"
-
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/sitting/chairscreen"
 	"phonghop/shared/domain/meeting"
 )
 
-// Console surrounds the page, in place of the reader's bars, for the user who runs the meeting.
-type Console interface {
-	// Refresh updates the console without touching the page. It returns false if the user may no longer use it.
-	Refresh() bool
-	// Frame returns the whole screen around the page area.
-	Frame(page fyne.CanvasObject) fyne.CanvasObject
-	// Placeholder returns what the page area shows while there is no page.
-	Placeholder() fyne.CanvasObject
-	Close()
-}
-
 // consoleHost shows the console while the user runs the meeting.
 type consoleHost struct {
-	screens   *Area
+	env       shell.Env
 	meetingID string
 	position  *readingPosition
 
-	console    Console // nil unless the user runs the meeting
+	console    *chairscreen.Screen // nil unless the user runs the meeting
 	wasUpdated bool
 	hasNewItem bool // the console has not moved to the running item yet
 }
@@ -32,11 +21,11 @@ type consoleHost struct {
 func (c *consoleHost) isOpen() bool { return c.console != nil }
 
 // current returns the console, or nil.
-func (c *consoleHost) current() Console { return c.console }
+func (c *consoleHost) current() *chairscreen.Screen { return c.console }
 
 func (c *consoleHost) open() {
-	if c.console == nil && c.screens.NewConsole != nil {
-		c.console = c.screens.NewConsole(c.meetingID)
+	if c.console == nil {
+		c.console = chairscreen.New(c.env, c.meetingID)
 	}
 }
 
@@ -74,14 +63,14 @@ func (c *consoleHost) update(previousItem meeting.ItemID) {
 }
 
 func (c *consoleHost) backToPresenter() {
-	c.screens.Reader.BackToPresenter(c.meetingID)
+	c.env.Reader.BackToPresenter(c.meetingID)
 	c.position.load()
 }
 
 // showFirstDocument shows the first document of the running item, or no page, until somebody presents.
 func (c *consoleHost) showFirstDocument() {
 	item := c.position.current().CurrentItem
-	if all := c.documentsOf(item); len(all) > 0 && c.screens.Reader.OpenDocument(c.meetingID, item, all[0].ID, 0, 1) == nil {
+	if all := c.documentsOf(item); len(all) > 0 && c.env.Reader.OpenDocument(c.meetingID, item, all[0].ID, 0, 1) == nil {
 		c.backToPresenter()
 		return
 	}
@@ -89,7 +78,7 @@ func (c *consoleHost) showFirstDocument() {
 }
 
 func (c *consoleHost) documentsOf(item meeting.ItemID) []agenda.DocumentRow {
-	for _, i := range c.screens.Agenda.Meeting(c.meetingID).Items {
+	for _, i := range c.env.Agenda.Meeting(c.meetingID).Items {
 		if i.ID == item {
 			return i.Documents
 		}

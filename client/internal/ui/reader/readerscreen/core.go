@@ -18,21 +18,21 @@ type readerCore struct {
 	panels    *sidePanels
 }
 
-func newReaderCore(a *Area, o display.ReaderOptions) *readerCore {
+func newReaderCore(env shell.Env, o display.ReaderOptions) *readerCore {
 	meetingID := o.File.Meeting
-	position := newReadingPosition(a.Reader, o)
-	console := &consoleHost{screens: a, meetingID: meetingID, position: position}
-	window := &readerWindow{shell: a.Shell, console: console, onTouched: o.OnTouched}
+	position := newReadingPosition(env.Reader, o)
+	console := &consoleHost{env: env, meetingID: meetingID, position: position}
+	window := &readerWindow{shell: env.Shell, console: console, onTouched: o.OnTouched}
 
 	return &readerCore{
-		shell:     a.Shell,
+		shell:     env.Shell,
 		meetingID: meetingID,
 		pageView:  pageview.NewPageView(),
 		position:  position,
-		documents: newDocumentLoader(&a.Services, o.File, position),
+		documents: newDocumentLoader(env.Controller, o.File, position),
 		console:   console,
 		window:    window,
-		panels:    newSidePanels(a.Shell, window),
+		panels:    newSidePanels(env.Shell, window),
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/ui/filepicker"
+	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/protocol"
@@ -17,7 +17,7 @@ import (
 // documentExporter saves the open document as a file.
 type documentExporter struct {
 	*readerCore
-	inkService InkService
+	inkService *annotations.Service
 }
 
 // showSaveMenu offers the ways to save the open document.
@@ -46,7 +46,7 @@ func (e *documentExporter) exportPDF(variant session.DownloadVariant) {
 		return
 	}
 
-	dialogs := filepicker.FileDialogs{Window: e.shell.Window, Messages: e.shell}
+	dialogs := e.shell.Files
 	dialogs.SaveStream(exportFileName(e.position.current().Document.Title, variant), func(to io.WriteCloser, written func(error)) {
 		e.inkService.Download(e.meetingID, variant, to, written)
 	}, e.shell.ShowCommandResult)

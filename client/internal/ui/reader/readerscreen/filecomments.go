@@ -59,14 +59,9 @@ func fileCommentBar(c *protocol.Comment, actions []widget.MenuItem, onClose func
 	return widget.Column(8, widget.NewText(i18n.Join(": ", c.Author, c.Text), style), widget.NewWrappingRow(8, buttons...))
 }
 
-// commentImporter is implemented by annotations.Service.
-type commentImporter interface {
-	Import(meetingID string, file session.UploadFile, done func(annotations.ImportResult, error))
-}
-
 // importComments lets the user choose an annotated copy of the meeting's open document, imports its marks and shows the result.
-func importComments(s *shell.Shell, notes commentImporter, meetingID string) {
-	s.Options.PickFiles(false, func(files []desk.File) {
+func importComments(s *shell.Shell, notes *annotations.Service, meetingID string) {
+	s.Files.Pick(false, func(files []desk.File) {
 		if len(files) == 0 {
 			return
 		}

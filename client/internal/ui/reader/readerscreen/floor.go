@@ -6,26 +6,27 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/sitting/speakscreen"
 )
 
 // floorControls lets the user ask for the floor in the sitting that they attend, whatever they are reading.
 type floorControls struct {
 	*readerCore
-	screens *Area
+	env shell.Env
 
-	speakerControls display.RequestToSpeakControls
+	speakerControls *speakscreen.FloorControls
 	floorMeetingID  string // the meeting of speakerControls
 	speaker         string
 }
 
-func newFloorControls(core *readerCore, a *Area) *floorControls {
+func newFloorControls(core *readerCore, env shell.Env) *floorControls {
 	return &floorControls{
 		readerCore:      core,
-		screens:         a,
-		speakerControls: a.NewFloorControls(core.meetingID),
+		env:             env,
+		speakerControls: speakscreen.NewFloorControls(env, core.meetingID),
 		floorMeetingID:  core.meetingID,
 	}
 }
@@ -40,7 +41,7 @@ type floorState struct {
 func (f *floorControls) loadFloor() floorState {
 	if id := cmp.Or(f.position.current().OtherSitting, f.meetingID); id != f.floorMeetingID {
 		f.floorMeetingID = id
-		f.speakerControls = f.screens.NewFloorControls(id)
+		f.speakerControls = speakscreen.NewFloorControls(f.env, id)
 	}
 
 	controls := f.speakerControls.Model()
@@ -54,7 +55,7 @@ func (f *floorControls) speakerName() string { return f.speaker }
 // turnBanner returns the notice about the user's speaking turn, or nil.
 func (f *floorControls) turnBanner() fyne.CanvasObject { return f.speakerControls.Banner() }
 
-// FloorItems implements display.Reader.
+// FloorItems returns the header's button that asks for the floor, during a sitting.
 func (f *floorControls) FloorItems() []widget.BarItem {
 	if !f.offersFloor() {
 		return nil

@@ -23,7 +23,7 @@ import (
 type inkLayer struct {
 	*inkview.View
 	core       *readerCore
-	inkService InkService
+	inkService *annotations.Service
 	marks      ink.Layer // see display.ReaderOptions
 
 	state annotations.InkView

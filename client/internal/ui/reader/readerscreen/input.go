@@ -24,7 +24,7 @@ type inputHandler struct {
 	layout      *pageLayout
 }
 
-// TypedKey implements shell.View.
+// TypedKey implements pane.View.
 func (h *inputHandler) TypedKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyF3 {
 		h.search.searchPanel().GoToAdjacentHit(1)
@@ -35,7 +35,7 @@ func (h *inputHandler) TypedKey(e *fyne.KeyEvent) {
 	}
 }
 
-// TypedRune implements shell.View.
+// TypedRune implements pane.View.
 func (h *inputHandler) TypedRune(k rune) {
 	switch unicode.ToLower(k) {
 	case '/':

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -15,7 +16,7 @@ import (
 // pageLayout applies the user's choices of how pages are shown.
 type pageLayout struct {
 	*readerCore
-	readerService ReaderService
+	readerService *reader.Service
 	paper         *writingSpace
 	projector     *viewportSender
 

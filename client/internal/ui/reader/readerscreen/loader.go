@@ -2,6 +2,7 @@ package readerscreen
 
 import (
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
 	"phonghop/shared/domain/meeting"
@@ -9,7 +10,7 @@ import (
 
 // documentLoader loads the document at the reading position.
 type documentLoader struct {
-	services *Services
+	services *controller.Controller
 	file     session.DocumentRef
 	position *readingPosition
 
@@ -19,7 +20,7 @@ type documentLoader struct {
 	attempt     display.LoadRetry
 }
 
-func newDocumentLoader(services *Services, file reader.File, position *readingPosition) *documentLoader {
+func newDocumentLoader(services *controller.Controller, file reader.File, position *readingPosition) *documentLoader {
 	return &documentLoader{services: services, file: file.DocumentRef, position: position}
 }
 
@@ -48,9 +49,9 @@ func (l *documentLoader) load() {
 
 func (l *documentLoader) fetch(hash string) (doc display.Document, err error) {
 	if l.file.Task != "" {
-		doc, err = l.services.LoadTaskDocument(l.file.Task, hash)
+		doc, err = display.LoadedDocument(l.services.Reader.TaskDocument(l.file.Task, hash))
 	} else {
-		doc, err = l.services.LoadDocument(l.file.Meeting, l.position.current().Position.Item, hash)
+		doc, err = display.LoadedDocument(l.services.Reader.Document(l.file.Meeting, l.position.current().Position.Item, hash))
 	}
 
 	if doc != nil && l.file.Hash != "" {

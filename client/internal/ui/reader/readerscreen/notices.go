@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -20,7 +21,7 @@ const maxBarTitleRunes = 80
 // documentNotices chooses the notice to show about the document.
 type documentNotices struct {
 	*readerCore
-	readerService ReaderService
+	readerService *reader.Service
 	turner        *pageTurner
 	ink           *inkLayer
 	reflow        *reflowView

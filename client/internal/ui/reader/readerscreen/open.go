@@ -1,106 +1,166 @@
 package readerscreen
 
 import (
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/meeting/agenda"
+	"slices"
+
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/reader/docsearch"
 	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/client/internal/ui/shell"
 )
 
-// OpenDocument opens a document at the presented page if it is being presented, otherwise at the last page read.
-func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
+var _ = shell.Handle(openReader)
+
+// openReader shows the reader at the user's current position in a meeting.
+func openReader(env shell.Env, r route.Reader) { env.Shell.Push(newPage(env, r.Meeting)) }
+
+var _ = shell.Handle(openSearch)
+
+// openSearch shows the search in all documents of a meeting and focuses its field.
+func openSearch(env shell.Env, r route.DocumentSearch) {
+	v := newSearchScreen(env, r.Meeting)
+	env.Shell.Push(v)
+	v.Panel.FocusQueryField()
+}
+
+// OpenSearchResults is like openSearch for a search that has already started. It does not focus the field.
+func OpenSearchResults(env shell.Env, meetingID string) {
+	env.Shell.Push(newSearchScreen(env, meetingID))
+}
+
+var _ = shell.Handle(openDocument)
+
+// openDocument opens a document at the presented page if it is being presented, otherwise at the last page read.
+func openDocument(env shell.Env, r route.Document) {
+	d := r.Row
 	if d.PresentedPage > 0 {
-		a.Reader.BackToPresenter(meetingID)
-	} else if err := a.Reader.OpenDocument(meetingID, d.Item, d.ID, 0, a.Reader.LastReadPage(meetingID, d.Item, d.ID)); err != nil {
-		a.Shell.ShowCommandResult(err)
+		env.Reader.BackToPresenter(r.Meeting)
+	} else if err := env.Reader.OpenDocument(r.Meeting, d.Item, d.ID, 0, env.Reader.LastReadPage(r.Meeting, d.Item, d.ID)); err != nil {
+		env.Shell.ShowCommandResult(err)
 		return
 	}
 
-	if r, ok := a.Shell.TopView().(*Page); ok && r.MeetingID() == meetingID {
-		r.panels.close()
+	if page, ok := env.Shell.TopView().(*Page); ok && page.MeetingID() == r.Meeting {
+		page.panels.close()
 	} else {
-		a.Open(meetingID)
+		env.Shell.Push(newPage(env, r.Meeting))
 	}
 
 	if !d.HasUnreadVersion() {
 		return
 	}
-
-	if r, ok := a.Shell.TopView().(*Page); ok {
-		if r.position.current().HasNewerVersion {
+	if page, ok := env.Shell.TopView().(*Page); ok {
+		if page.position.current().HasNewerVersion {
 			return // the presenter may still show the old one
 		}
-		if r.showChangesOf(d) {
+		if page.showChangesOf(d) {
 			return
 		}
 	}
 
-	a.Shell.ShowToast(i18n.T("reading_list.opened_new", d.LastReadPage))
+	env.Shell.ShowToast(i18n.T("reading_list.opened_new", d.LastReadPage))
 }
 
-// OpenPresentedPage opens the reader at the page being presented.
-func (a *Area) OpenPresentedPage(meetingID string) {
-	a.Reader.BackToPresenter(meetingID)
-	a.Shell.Push(newPage(a, meetingID))
+var _ = shell.Handle(openPresentedPage)
+
+// openPresentedPage opens the reader at the page being presented.
+func openPresentedPage(env shell.Env, r route.PresentedPage) {
+	env.Reader.BackToPresenter(r.Meeting)
+	env.Shell.Push(newPage(env, r.Meeting))
 }
 
-// OpenConsole opens the reader with the console, also outside a sitting. It shows the presented page, or else the first
-// document of the running item.
-func (a *Area) OpenConsole(meetingID string) {
-	a.Reader.BackToPresenter(meetingID)
-	r := newPage(a, meetingID)
+var _ = shell.Handle(openConsole)
+
+// openConsole returns to the console of a meeting if it is open. Otherwise it opens the reader with the console, also outside a
+// sitting, at the presented page or else at the first document of the running item.
+func openConsole(env shell.Env, to route.ChairConsole) {
+	for _, v := range slices.Backward(env.Shell.Views()) {
+		if IsConsoleOf(v, to.Meeting) {
+			env.Shell.ReturnTo(v)
+			env.Shell.Refresh()
+			return
+		}
+	}
+
+	env.Reader.BackToPresenter(to.Meeting)
+	r := newPage(env, to.Meeting)
 	r.console.open()
-	a.Shell.Push(r)
+	env.Shell.Push(r)
 }
 
-// OpenAtHit is like Open, and scrolls to the first hit on that page once the running search has found it.
-func (a *Area) OpenAtHit(meetingID string) {
-	r := newPage(a, meetingID)
+// IsConsoleOf reports whether v shows the chair's console of a meeting.
+func IsConsoleOf(v pane.View, meetingID string) bool {
+	page, ok := v.(*Page)
+	return ok && page.IsConsole() && page.MeetingID() == meetingID
+}
+
+// OpenAtHit shows the reader at the user's position, and scrolls to the first hit on that page once the running search has found it.
+func OpenAtHit(env shell.Env, meetingID string) {
+	r := newPage(env, meetingID)
 	r.awaitHit()
-	a.Shell.Push(r)
+	env.Shell.Push(r)
+}
+
+var _ = shell.Handle(showMarkedArea)
+
+func showMarkedArea(env shell.Env, to route.MarkedArea) {
+	if _, isOpen := env.Shell.TopView().(*Page); !isOpen {
+		at := to.At.Place
+		if err := env.Reader.OpenDocument(to.Meeting, to.At.Item, at.Document, at.Version, at.Page); err != nil {
+			env.Shell.ShowCommandResult(err)
+			return
+		}
+		env.Shell.Push(newPage(env, to.Meeting))
+	}
+
+	if page, ok := env.Shell.TopView().(*Page); ok {
+		page.ShowArea(to.At, to.Box)
+	}
 }
 
 // filePage is a type of its own, because navigation takes a Page on the stack for the user's position in a meeting.
 type filePage struct{ *Page }
 
-// OpenFile is a display.FileOpener.
-func (a *Area) OpenFile(title string, file session.DocumentRef) {
-	a.OpenWith(display.ReaderOptions{File: reader.File{DocumentRef: file, Title: title}})
+var _ = shell.Handle(openFile)
+
+func openFile(env shell.Env, r route.File) {
+	OpenWith(env, display.ReaderOptions{File: reader.File{DocumentRef: r.Ref, Title: r.Title}})
 }
 
 // OpenWith shows an independent reader as a screen.
-func (a *Area) OpenWith(o display.ReaderOptions) { a.Shell.Push(filePage{newPageWith(a, o)}) }
+func OpenWith(env shell.Env, o display.ReaderOptions) { env.Shell.Push(filePage{newPageWith(env, o)}) }
 
-// Embed returns an independent reader for a part of another screen.
-func (a *Area) Embed(o display.ReaderOptions) display.Reader {
-	r := newPageWith(a, o)
+// Embed returns an independent reader for a part of another screen. That screen calls its Model, DrawParts and Close, and passes on
+// the keys and shortcuts.
+func Embed(env shell.Env, o display.ReaderOptions) *Page {
+	r := newPageWith(env, o)
 	r.window.markEmbedded()
 	r.pageView.SetFitMode(pageview.FitWidth)
 	return r
 }
 
-func newSearchScreen(a *Area, meetingID string) *docsearch.Screen {
-	panel := docsearch.New(a.Shell, a.Search, meetingID, func() string { return "" }, func(index int, h reader.SearchHit) {
+func newSearchScreen(env shell.Env, meetingID string) *docsearch.Screen {
+	panel := docsearch.New(env.Shell, env.Reader, meetingID, func() string { return "" }, func(index int, h reader.SearchHit) {
 		at := h.Position.Place
 		if h.Official.Type != "" {
-			a.OpenOfficial(meetingID, h.Official, at.Page)
+			env.Shell.Go(route.OfficialDocument{Meeting: meetingID, Ref: h.Official, Page: at.Page})
 			return
 		}
 
-		if err := a.Reader.OpenDocument(meetingID, h.Position.Item, at.Document, at.Version, at.Page); err != nil {
-			a.Shell.ShowCommandResult(err)
+		if err := env.Reader.OpenDocument(meetingID, h.Position.Item, at.Document, at.Version, at.Page); err != nil {
+			env.Shell.ShowCommandResult(err)
 			return
 		}
 
-		r := newPage(a, meetingID)
+		r := newPage(env, meetingID)
 		r.selectHit(index)
-		a.Shell.Push(r)
+		env.Shell.Push(r)
 	})
 
 	panel.SearchAllDocuments = true
-	panel.OpenItem = a.OpenItem
-	return docsearch.NewScreen(a.Shell, panel, meetingID)
+	return docsearch.NewScreen(env.Shell, panel, meetingID)
 }

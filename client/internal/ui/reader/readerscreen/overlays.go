@@ -8,12 +8,14 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/sitting/requestscreen"
 )
 
 // messageBar places messages over the lower end of the page area.
 type messageBar struct {
 	*readerCore
-	screens   *Area
+	env       shell.Env
 	annotator *annotator
 	floor     *floorControls
 	notices   *documentNotices
@@ -25,7 +27,7 @@ type messageBar struct {
 // loadAnnouncements returns the announcements to show.
 func (m *messageBar) loadAnnouncements() []requests.Announcement {
 	if !m.position.isHeld() { // a new one must not appear under the pen
-		m.announcements = m.screens.Requests.Announcements(m.meetingID)
+		m.announcements = m.env.Requests.Announcements(m.meetingID)
 	}
 	return m.announcements
 }
@@ -41,7 +43,7 @@ func (m *messageBar) buildSittingMessage() fyne.CanvasObject {
 	if mine := m.floor.turnBanner(); mine != nil || m.console.isOpen() || len(m.announcements) == 0 {
 		return mine
 	}
-	return m.screens.AnnouncementBanner(m.meetingID)
+	return requestscreen.AnnouncementBanner(m.env, m.meetingID)
 }
 
 // withOverlays puts the current notices, and toolbar unless it is nil, over the lower end of the page area.

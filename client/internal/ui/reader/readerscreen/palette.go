@@ -54,11 +54,11 @@ var penWidthLabelKeys = [ink.WidthCount]string{"ink.thin", "ink.medium", "ink.th
 // toolPalette lets the user choose the annotation tool and its style.
 type toolPalette struct {
 	*readerCore
-	inkService    InkService
+	inkService    *annotations.Service
 	ink           *inkLayer
 	reflow        *reflowView
 	history       *inkHistory
-	usesPen       *bool // shared by all readers; see Area
+	usesPen       *bool // shared by all readers; see windowState
 	toolbarLayout func() toolbarLayout
 
 	sheet *widget.Dialog // the last menu with tools

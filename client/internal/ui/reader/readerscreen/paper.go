@@ -2,6 +2,7 @@ package readerscreen
 
 import (
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -19,8 +20,8 @@ type paperCache struct {
 // writingSpace manages the space for notes around a page: its margin and its blank pages.
 type writingSpace struct {
 	*readerCore
-	readerService ReaderService
-	inkService    InkService
+	readerService *reader.Service
+	inkService    *annotations.Service
 	ink           *inkLayer
 	reflow        *reflowView
 	navigator     *areaNavigator

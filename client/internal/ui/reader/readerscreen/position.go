@@ -10,7 +10,7 @@ import (
 // reflects a move after the next load.
 type readingPosition struct {
 	display.Cursor
-	service  ReaderService
+	service  *reader.Service
 	file     reader.File
 	hasMarks bool // see display.ReaderOptions.Marks
 
@@ -19,7 +19,7 @@ type readingPosition struct {
 	holds     int
 }
 
-func newReadingPosition(service ReaderService, o display.ReaderOptions) *readingPosition {
+func newReadingPosition(service *reader.Service, o display.ReaderOptions) *readingPosition {
 	p := &readingPosition{
 		Cursor:   o.Cursor,
 		service:  service,
@@ -103,7 +103,7 @@ func (p *readingPosition) pauseFollowing() {
 
 // meetingCursor is the user's one position in a meeting, which follows the presenter.
 type meetingCursor struct {
-	service   ReaderService
+	service   *reader.Service
 	meetingID string
 }
 

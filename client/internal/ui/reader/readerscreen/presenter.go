@@ -5,6 +5,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/feature/sitting/chair"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -14,8 +16,8 @@ import (
 // presenterActions offers the commands for presenting.
 type presenterActions struct {
 	*readerCore
-	readerService ReaderService
-	chairService  ChairService
+	readerService *reader.Service
+	chairService  *chair.Service
 	commands      device.Submitter
 	projector     *viewportSender
 }

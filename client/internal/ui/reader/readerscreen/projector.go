@@ -16,7 +16,7 @@ const projectedPageHeightFraction = reader.ProjectorViewportHeight
 // viewportSender shares the presenter's viewport with the room.
 type viewportSender struct {
 	*readerCore
-	readerService ReaderService
+	readerService *reader.Service
 	ink           *inkLayer
 	reflow        *reflowView
 	onSent        func()

@@ -11,7 +11,6 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/sitting/requests"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -24,8 +23,8 @@ import (
 
 // Page is the document reader. It coordinates the parts that newPageWith connects. docs/dev/reader.md describes its design.
 type Page struct {
-	*Area
-	shell.FullWindowView
+	shell.Env
+	pane.FullWindowView
 
 	// These parts implement some of the exported methods. Those of inputHandler replace the defaults of FullWindowView.
 	*readerCore
@@ -77,7 +76,7 @@ type readerModel struct {
 	IsConsole                  bool
 }
 
-// Model implements shell.View.
+// Model implements pane.View.
 func (r *Page) Model() any {
 	if r.Shell.NeedsFullRedraw() { // the language, scale or theme may have changed
 		r.bars.reset()
@@ -131,14 +130,14 @@ func visiblePartOf(v reader.View) reader.View {
 	return v
 }
 
-// Title implements shell.View.
+// Title implements pane.View.
 func (r *Page) Title() string { return r.position.current().Document.Title }
 
-// Close implements shell.View.
+// Close implements pane.View.
 func (r *Page) Close() {
 	if !r.position.isIndependent() {
 		r.Reader.LeaveReader(r.meetingID)
-		_ = r.Ink.SelectSharedLayer(r.meetingID, false) // only turning it on can fail
+		_ = r.Annotations.SelectSharedLayer(r.meetingID, false) // only turning it on can fail
 	}
 
 	r.tracker.close()
@@ -153,7 +152,7 @@ func (r *Page) Close() {
 	r.pageView.Close()
 }
 
-// Draw implements shell.View.
+// Draw implements pane.View.
 func (r *Page) Draw() fyne.CanvasObject {
 	top, middle, bottom := r.drawRows()
 	if r.IsConsole() {
@@ -162,7 +161,8 @@ func (r *Page) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(top, r.messages.withOverlays(middle, nil), bottom)
 }
 
-// DrawParts implements display.Reader.
+// DrawParts is Draw for an embedded reader. It returns the page area, and the toolbar, which needs the whole width of the window. If
+// withMessages is true, the area also shows announcements and the user's turn to speak.
 func (r *Page) DrawParts(withMessages bool) (area, toolbar fyne.CanvasObject) {
 	r.messages.showSittingMessages(withMessages)
 	_, area, toolbar = r.drawRows()
@@ -202,7 +202,7 @@ func (r *Page) consolePageArea(area, toolbar fyne.CanvasObject) fyne.CanvasObjec
 	return r.messages.withOverlays(widget.NewBar(area).WithColors(theme.GreyBackground, ""), toolbar)
 }
 
-// UpdateInPlace implements shell.InPlaceUpdater for page turns.
+// UpdateInPlace implements pane.InPlaceUpdater for page turns.
 func (r *Page) UpdateInPlace() bool {
 	text := r.lastModel.TextLayer
 	hasActionBar := text != textLayerState{Loaded: text.Loaded}
@@ -256,18 +256,18 @@ func (r *Page) GoBackOrForward(forward bool) bool {
 	return true
 }
 
-// PageView implements display.Reader.
+// PageView returns the widget that shows the pages.
 func (r *Page) PageView() *pageview.PageView { return r.pageView }
 
-// IsLoaded implements display.Reader.
+// IsLoaded reports whether the document has loaded.
 func (r *Page) IsLoaded() bool { return r.documents.current() != nil }
 
-// PrivateStrokes implements display.Reader.
+// PrivateStrokes returns the user's annotations on all pages.
 func (r *Page) PrivateStrokes() []ink.Stroke { return r.ink.read().Private.StrokesOnPage(0) }
 
-// ShareToolWith implements display.Reader.
-func (r *Page) ShareToolWith(other display.Reader) {
-	if o, ok := other.(*Page); ok && o.ink.FingerWrites() != r.ink.FingerWrites() {
-		o.ink.SetFingerWrites(r.ink.FingerWrites())
+// ShareToolWith makes a finger write in another reader exactly if it does in this one.
+func (r *Page) ShareToolWith(other *Page) {
+	if other.ink.FingerWrites() != r.ink.FingerWrites() {
+		other.ink.SetFingerWrites(r.ink.FingerWrites())
 	}
 }

@@ -5,32 +5,33 @@ import (
 
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/reader/docsearch"
 	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/client/internal/ui/shell"
 )
 
 // searchHighlights shows the hits of a search on the page.
 type searchHighlights struct {
 	*readerCore
-	screens *Area
-	reflow  *reflowView
+	env    shell.Env
+	reflow *reflowView
 
 	finder  *docsearch.SearchPanel
 	hitPage agenda.Position // see OpenAtHit
 }
 
 // newSearchHighlights returns the search of a reader. ctx ends with the reader.
-func newSearchHighlights(ctx context.Context, core *readerCore, a *Area, reflow *reflowView) *searchHighlights {
-	s := &searchHighlights{readerCore: core, screens: a, reflow: reflow}
+func newSearchHighlights(ctx context.Context, core *readerCore, env shell.Env, reflow *reflowView) *searchHighlights {
+	s := &searchHighlights{readerCore: core, env: env, reflow: reflow}
 	if s.position.isIndependent() {
 		shown := func() (display.Document, reader.View) { return s.documents.current(), *s.position.current() }
 		s.finder = docsearch.NewForDocument(ctx, s.shell, shown, s.openHit)
 		return s
 	}
 
-	s.finder = docsearch.New(s.shell, a.Search, s.meetingID, func() string { return s.position.current().DocumentHash }, s.openHit)
-	s.finder.OpenItem = a.OpenItem
+	s.finder = docsearch.New(s.shell, env.Reader, s.meetingID, func() string { return s.position.current().DocumentHash }, s.openHit)
 	return s
 }
 
@@ -66,7 +67,7 @@ func (s *searchHighlights) searchAllDocuments(phrase string) {
 // openHit navigates to a search hit. In a narrow window it closes the panel to show the page.
 func (s *searchHighlights) openHit(_ int, h reader.SearchHit) {
 	if h.Official.Type != "" {
-		s.screens.OpenOfficial(s.meetingID, h.Official, h.Position.Place.Page)
+		s.env.Shell.Go(route.OfficialDocument{Meeting: s.meetingID, Ref: h.Official, Page: h.Position.Place.Page})
 		return
 	}
 

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
@@ -21,7 +22,7 @@ const maxSearchedWords = 12
 // textSelection offers the actions for the selected words.
 type textSelection struct {
 	*readerCore
-	inkService InkService
+	inkService *annotations.Service
 	ink        *inkLayer
 	search     *searchHighlights
 	notes      *noteEditor

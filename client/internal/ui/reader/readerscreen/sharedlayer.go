@@ -15,7 +15,7 @@ import (
 // sharedLayerActions builds the panel with the actions for the shared layer.
 type sharedLayerActions struct {
 	*readerCore
-	inkService InkService
+	inkService *annotations.Service
 	ink        *inkLayer
 }
 

@@ -36,7 +36,7 @@ type noteDraft struct {
 // noteEditor edits typed notes in a dialog.
 type noteEditor struct {
 	*readerCore
-	inkService InkService
+	inkService *annotations.Service
 	ink        *inkLayer
 	palette    *toolPalette
 	ctx        context.Context // ends with the reader
@@ -58,7 +58,7 @@ func (e *noteEditor) saveNoteDraft(n noteDraft) {
 		data, _ := json.Marshal(n) // cannot fail for numbers and strings
 		text = string(data)
 	}
-	e.shell.Drafts.SaveDraft(e.noteDraftKey(n.To), text)
+	e.shell.Env().Drafts.SaveDraft(e.noteDraftKey(n.To), text)
 }
 
 // restoreNoteDraft reopens an unfinished text note that was saved before the app last closed. It waits until the reader
@@ -70,7 +70,7 @@ func (e *noteEditor) restoreNoteDraft() {
 	}
 
 	e.lastDocumentHashCheckedForDraft = e.documents.hash()
-	saved := e.shell.Drafts.LoadDraft(e.noteDraftKey(target))
+	saved := e.shell.Env().Drafts.LoadDraft(e.noteDraftKey(target))
 	var n noteDraft
 	err := json.Unmarshal([]byte(saved), &n)
 	if err != nil || n.To.Layer != target.Layer {

@@ -6,15 +6,18 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/reader/annotations"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 )
 
 // toolsMenu builds the menu with everything that is not in the toolbar.
 type toolsMenu struct {
 	*readerCore
-	screens     *Area
-	inkService  InkService
+	env         shell.Env
+	inkService  *annotations.Service
 	ink         *inkLayer
 	reflow      *reflowView
 	search      *searchHighlights
@@ -70,12 +73,12 @@ func (m *toolsMenu) items(l toolbarLayout) (items []widget.MenuItem) {
 	items = append(items, m.paper.menuItems()...)
 
 	if !m.position.isIndependent() {
-		add(true, icons.NotebookPen, "ink.my_notes", func() { m.screens.OpenNotes(m.meetingID) })
+		add(true, icons.NotebookPen, "ink.my_notes", func() { m.env.Shell.Go(route.Notes{Meeting: m.meetingID}) })
 		add(m.inkService.SpeakingNote(m.meetingID, v.Position.Item).IsOffered, icons.Mic, "summary.speaking_write",
-			func() { m.screens.EditSpeakingNote(m.meetingID, v.Position.Item) })
+			func() { m.env.Shell.Go(route.SpeakingNote{Meeting: m.meetingID, Item: v.Position.Item}) })
 		add(isLoaded && !rules.NoDownload, icons.Download, "ink.save", m.exporter.showSaveMenu)
 		add(
-			isLoaded && !v.IsReadOnly && !rules.IsConfidential() && m.shell.Options.PickFiles != nil,
+			isLoaded && !v.IsReadOnly && !rules.IsConfidential(),
 			icons.Upload,
 			"ink.import",
 			func() { importComments(m.shell, m.inkService, m.meetingID) },
@@ -83,7 +86,8 @@ func (m *toolsMenu) items(l toolbarLayout) (items []widget.MenuItem) {
 	}
 
 	canCompare := !m.position.isIndependent() && !v.Position.IsZero() && v.LastAllowedPage == 0 && !m.window.isTiny()
-	add(canCompare, icons.PanelRight, "compare.side_by_side", func() { m.screens.OpenSideBySide(m.meetingID, v.Position) })
+	compare := func() { m.env.Shell.Go(route.SideBySide{Meeting: m.meetingID, At: v.Position}) }
+	add(canCompare, icons.PanelRight, "compare.side_by_side", compare)
 	add(m.versions.hasVersions() && m.changes.Count() == 0, icons.FileDiff, "changes.open", m.versions.openChanges)
 
 	items = append(items, menuItems(m.signatures.button())...)
@@ -107,12 +111,12 @@ func (m *toolsMenu) items(l toolbarLayout) (items []widget.MenuItem) {
 		open(inkPanel),
 	)
 
-	add(m.screens.Requests.AssistanceRequests(m.meetingID).CanRequestAssistance, icons.Bell, "service.title",
-		func() { m.screens.OpenServiceCalls(m.meetingID) })
+	add(m.env.Requests.AssistanceRequests(m.meetingID).CanRequestAssistance, icons.Bell, "service.title",
+		func() { m.env.Shell.Go(route.ServiceRequests{Meeting: m.meetingID}) })
 	add(v.CanGoBack, icons.Undo2, "reader.go_back", func() { m.shell.ShowCommandResult(m.position.goBack()) })
 	add(v.CanGoForward, icons.Redo2, "reader.go_forward", func() { m.shell.ShowCommandResult(m.position.goForward()) })
 	add(true, icons.Settings, "reader.display", open(morePanel))
-	add(true, icons.Info, "help.inside", m.screens.OpenHelp)
+	add(true, icons.Info, "help.inside", func() { m.shell.Go(route.Help{}) })
 
 	return items
 }

@@ -2,13 +2,14 @@ package readerscreen
 
 import (
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
 )
 
 // pageTurner turns pages, and continues with the item's next document after the last one.
 type pageTurner struct {
 	*readerCore
-	readerService ReaderService
+	readerService *reader.Service
 }
 
 // turnPages moves by delta pages. Pages shown side by side turn together.

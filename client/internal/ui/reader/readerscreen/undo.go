@@ -13,7 +13,7 @@ import (
 // inkHistory undoes and redoes annotations.
 type inkHistory struct {
 	*readerCore
-	inkService InkService
+	inkService *annotations.Service
 	ink        *inkLayer
 	navigator  *areaNavigator
 }

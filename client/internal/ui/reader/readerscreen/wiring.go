@@ -9,68 +9,68 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-func newPage(a *Area, meetingID string) *Page {
-	o := display.ReaderOptions{Cursor: meetingCursor{a.Reader, meetingID}}
+func newPage(env shell.Env, meetingID string) *Page {
+	o := display.ReaderOptions{Cursor: meetingCursor{env.Reader, meetingID}}
 	o.File.Meeting = meetingID
-	return newPageWith(a, o)
+	return newPageWith(env, o)
 }
 
 // newPageWith creates the parts of a reader. Each part uses only those that are created before it, apart from the callbacks
 // that are set at the end.
-func newPageWith(a *Area, o display.ReaderOptions) *Page {
+func newPageWith(env shell.Env, o display.ReaderOptions) *Page {
 	ctx, cancel := context.WithCancel(context.Background())
-	core := newReaderCore(a, o)
+	core := newReaderCore(env, o)
 
 	// Moving through the document.
-	ink := &inkLayer{core: core, inkService: a.Ink, marks: o.Marks}
-	turner := &pageTurner{readerCore: core, readerService: a.Reader}
+	ink := &inkLayer{core: core, inkService: env.Annotations, marks: o.Marks}
+	turner := &pageTurner{readerCore: core, readerService: env.Reader}
 	reflow := newReflowView(core, ink, turner.turnPages)
 	navigator := &areaNavigator{readerCore: core, reflow: reflow}
-	search := newSearchHighlights(ctx, core, a, reflow)
-	bookmarks := &bookmarkList{readerCore: core, readerService: a.Reader}
+	search := newSearchHighlights(ctx, core, env, reflow)
+	bookmarks := &bookmarkList{readerCore: core, readerService: env.Reader}
 	pages := &pageList{readerCore: core, ink: ink, bookmarks: bookmarks, maxListedOutlineEntries: outlinePageSize}
-	documentMenu := &documentMenu{readerCore: core, screens: a, recent: &a.recent}
+	documentMenu := &documentMenu{readerCore: core, env: env, recent: &stateOf(env).recent}
 
 	// Annotating.
-	history := &inkHistory{readerCore: core, inkService: a.Ink, ink: ink, navigator: navigator}
+	history := &inkHistory{readerCore: core, inkService: env.Annotations, ink: ink, navigator: navigator}
 	palette := &toolPalette{
 		readerCore: core,
-		inkService: a.Ink,
+		inkService: env.Annotations,
 		ink:        ink,
 		reflow:     reflow,
 		history:    history,
-		usesPen:    &a.usesPen,
+		usesPen:    &stateOf(env).usesPen,
 	}
 	paper := &writingSpace{
 		readerCore:    core,
-		readerService: a.Reader,
-		inkService:    a.Ink,
+		readerService: env.Reader,
+		inkService:    env.Annotations,
 		ink:           ink,
 		reflow:        reflow,
 		navigator:     navigator,
 		palette:       palette,
 	}
-	notes := &noteEditor{readerCore: core, inkService: a.Ink, ink: ink, palette: palette, ctx: ctx}
+	notes := &noteEditor{readerCore: core, inkService: env.Annotations, ink: ink, palette: palette, ctx: ctx}
 	annotator := &annotator{readerCore: core, ink: ink, palette: palette, paper: paper, notes: notes}
-	layerActions := &sharedLayerActions{readerCore: core, inkService: a.Ink, ink: ink}
+	layerActions := &sharedLayerActions{readerCore: core, inkService: env.Annotations, ink: ink}
 
 	// The sitting.
 	follower := &viewportFollower{readerCore: core}
-	projector := &viewportSender{readerCore: core, readerService: a.Reader, ink: ink, reflow: reflow}
+	projector := &viewportSender{readerCore: core, readerService: env.Reader, ink: ink, reflow: reflow}
 	presenter := &presenterActions{
 		readerCore:    core,
-		readerService: a.Reader,
-		chairService:  a.Chair,
-		commands:      a.Commands,
+		readerService: env.Reader,
+		chairService:  env.Chair,
+		commands:      env.Device,
 		projector:     projector,
 	}
-	floor := newFloorControls(core, a)
+	floor := newFloorControls(core, env)
 
 	// The content of the document.
 	text := &textLayer{readerCore: core, ink: ink, ctx: ctx}
 	selection := &textSelection{
 		readerCore: core,
-		inkService: a.Ink,
+		inkService: env.Annotations,
 		ink:        ink,
 		search:     search,
 		notes:      notes,
@@ -86,25 +86,25 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 		selection:  selection,
 		comments:   comments,
 	}
-	exporter := &documentExporter{readerCore: core, inkService: a.Ink}
+	exporter := &documentExporter{readerCore: core, inkService: env.Annotations}
 	signatures := &signatureInfo{readerCore: core, exporter: exporter}
-	changes := newChangeList(core, a, navigator)
-	versions := &documentVersions{readerCore: core, readerService: a.Reader, changeService: a.Changes, changes: changes}
+	changes := newChangeList(core, env, navigator)
+	versions := &documentVersions{readerCore: core, readerService: env.Reader, changes: changes}
 	toasts := notifier{
-		shell:          a.Shell,
-		commands:       a.Commands,
+		shell:          env.Shell,
+		commands:       env.Device,
 		meetingID:      core.meetingID,
-		loadMeeting:    a.Agenda.Meeting,
+		loadMeeting:    env.Agenda.Meeting,
 		openNewVersion: versions.openChanges,
 		showArea:       navigator.ShowArea,
 	}
 	tracker := &meetingChangeTracker{readerCore: core, ink: ink, toasts: toasts}
 
 	// The page view.
-	layout := &pageLayout{readerCore: core, readerService: a.Reader, paper: paper, projector: projector}
+	layout := &pageLayout{readerCore: core, readerService: env.Reader, paper: paper, projector: projector}
 	pageDisplay := &pageDisplay{
 		readerCore: core,
-		recent:     &a.recent,
+		recent:     &stateOf(env).recent,
 		ink:        ink,
 		navigator:  navigator,
 		search:     search,
@@ -144,7 +144,7 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 	}
 	notices := &documentNotices{
 		readerCore:    core,
-		readerService: a.Reader,
+		readerService: env.Reader,
 		turner:        turner,
 		ink:           ink,
 		reflow:        reflow,
@@ -154,7 +154,7 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 		versions:      versions,
 		tracker:       tracker,
 	}
-	messages := &messageBar{readerCore: core, screens: a, annotator: annotator, floor: floor, notices: notices}
+	messages := &messageBar{readerCore: core, env: env, annotator: annotator, floor: floor, notices: notices}
 	actions := &pageActions{
 		readerCore: core,
 		ink:        ink,
@@ -171,8 +171,8 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 	}
 	menu := &toolsMenu{
 		readerCore:  core,
-		screens:     a,
-		inkService:  a.Ink,
+		env:         env,
+		inkService:  env.Annotations,
 		ink:         ink,
 		reflow:      reflow,
 		search:      search,
@@ -217,7 +217,7 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 	bars := &barCache{readerCore: core, turner: turner, toolbar: toolbar, topBar: topBar}
 
 	r := &Page{
-		Area:             a,
+		Env:              env,
 		readerCore:       core,
 		inputHandler:     input,
 		areaNavigator:    navigator,
@@ -244,7 +244,7 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 
 	ink.attach(inkview.Callbacks{OnGesture: annotator.onGesture, OnNote: notes.startNote, PageText: text.pageText})
 	palette.toolbarLayout = toolbar.currentLayout
-	notes.isOnTop = func() bool { return a.Shell.TopView() == shell.View(r) }
+	notes.isOnTop = func() bool { return env.Shell.TopView() == pane.View(r) }
 	projector.onSent = pageDisplay.updateHighlights
 	core.panels.onToggled = func(open sidePanelKind) {
 		textActions.hideComment()
@@ -257,13 +257,13 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 	view.PageText = text.describe
 	view.OnSelectionChanged = selection.onSelectionChanged
 	view.OnTappedAt = input.handleTapAt
-	view.SetColorMode(a.Shell.Preferences().Paper)
+	view.SetColorMode(env.Shell.Preferences().Paper)
 	view.OnAdjacentViewsChanged = func() {
 		pageDisplay.updateHighlights()
 		ink.showOnAdjacentPages()
 	}
 	view.OnPageTurn = input.handlePageTurn
-	view.OnTapped = a.Shell.Window.Canvas().Unfocus
+	view.OnTapped = env.Shell.Window.Canvas().Unfocus
 	view.OnViewportMoved = input.handleScrollOrZoom
 
 	return r

@@ -207,7 +207,7 @@ func (v *rollCallPage) askForReason(r rollcall.Attendee) {
 				reply.Position = was.Position
 			}
 
-			err := v.Commands.Submit(v.meetingID, reply)
+			err := v.Device.Submit(v.meetingID, reply)
 			if err != nil {
 				reason.SetError(i18n.ErrorMessage(err))
 			}

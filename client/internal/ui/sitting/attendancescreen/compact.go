@@ -7,30 +7,40 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/rollcall"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 )
 
-// NewCompactRollCall returns the roll call as a narrow column, with only names and presence. Its menu leads to the rest.
-func (a *Area) NewCompactRollCall(meetingID string) pane.Tab {
-	var v *rollCallPage
-	return pane.NewTab(func() any {
-		if v == nil {
-			v = a.newRollCallPage(meetingID)
-			v.isCompact = true
-			v.search.OnCancelled = a.Shell.Window.Canvas().Unfocus
-		}
-		v.attendanceView = a.RollCall.Attendance(meetingID)
-		view := v.attendanceView
-		view.Status = agenda.Status{} // the page around it shows that
-		return []any{view, v.search.Text(), a.Shell.IsCramped()}
-	}, func() fyne.CanvasObject { return v.buildCompact() })
+type compactModel struct {
+	view      rollcall.AttendanceView
+	query     string
+	isCramped bool
 }
 
-func (v *rollCallPage) buildCompact() fyne.CanvasObject {
+// NewCompactRollCall returns the roll call as a narrow column, with only names and presence. Its menu leads to the rest.
+func NewCompactRollCall(env shell.Env, meetingID string) pane.Tab {
+	var v *rollCallPage
+	var model compactModel
+	return pane.NewTab(func() any {
+		if v == nil {
+			v = newRollCallPage(env, meetingID)
+			v.isCompact = true
+			v.search.OnCancelled = env.Shell.Window.Canvas().Unfocus
+		}
+		v.attendanceView = env.RollCall.Attendance(meetingID)
+		model = compactModel{view: v.attendanceView, query: v.search.Text(), isCramped: env.Shell.IsCramped()}
+		model.view.Status = agenda.Status{} // the page around it shows that
+		return model
+	}, func() fyne.CanvasObject { return v.buildCompact(model) })
+}
+
+func (v *rollCallPage) buildCompact(model compactModel) fyne.CanvasObject {
 	v.updateTable()
-	m := v.attendanceView
+	m := model.view
 
 	count := i18n.T("attendance.members", m.Quorum.Present, m.Quorum.Members)
 	if m.Quorum.Members == 0 {
@@ -55,7 +65,7 @@ func (v *rollCallPage) buildCompact() fyne.CanvasObject {
 			})))
 	}
 
-	if v.Shell.IsCramped() { // fixed bars would leave no space for the list
+	if model.isCramped { // fixed bars would leave no space for the list
 		pane.SetScrollContent(v.scroll, widget.Column(0, widget.WithPadding(12, 8, top), footer, v.table))
 		return v.scroll
 	}
@@ -66,7 +76,7 @@ func (v *rollCallPage) buildCompact() fyne.CanvasObject {
 
 func (v *rollCallPage) compactMenu() []widget.MenuItem {
 	return []widget.MenuItem{
-		{Icon: icons.Users, Label: i18n.T("attendance.full"), Run: func() { v.Open(v.meetingID) }},
-		{Icon: icons.LayoutGrid, Label: i18n.T("seats.title"), Run: func() { v.openSeatingPlan(v.meetingID) }},
+		{Icon: icons.Users, Label: i18n.T("attendance.full"), Run: func() { v.Shell.Go(route.Attendance{Meeting: v.meetingID}) }},
+		{Icon: icons.LayoutGrid, Label: i18n.T("seats.title"), Run: func() { openSeatingPlan(v.Env, v.meetingID) }},
 	}
 }

@@ -14,17 +14,20 @@ import (
 )
 
 // AddGuestCallPrompt makes the shell prompt a waiting guest to enter the room for their agenda item.
-func (a *Area) AddGuestCallPrompt() {
-	shell.AddPrompt(a.Shell, a.RollCall.PendingGuestCall, a.guestCallPanel)
+func AddGuestCallPrompt(env shell.Env) {
+	build := func(call rollcall.RequestForGuestToEnter, postpone func()) fyne.CanvasObject {
+		return guestCallPanel(env, call, postpone)
+	}
+	shell.AddPrompt(env.Shell, env.RollCall.PendingGuestCall, build)
 }
 
-func (a *Area) guestCallPanel(call rollcall.RequestForGuestToEnter, postpone func()) fyne.CanvasObject {
+func guestCallPanel(env shell.Env, call rollcall.RequestForGuestToEnter, postpone func()) fyne.CanvasObject {
 	title := "guests.called"
 	if call.FormOfAddress == meeting.SirMadam {
 		title = "guests.called_sir"
 	}
 
-	accept := func() { a.Shell.ShowCommandResult(a.RollCall.AcceptGuestCall(call)) }
+	accept := func() { env.Shell.ShowCommandResult(env.RollCall.AcceptGuestCall(call)) }
 	summary := widget.NewBanner(widget.BannerNotice, i18n.T(title, call.ItemNumber), i18n.T("guests.i_am_in"), accept)
 	return widget.NewPanel(widget.Column(10,
 		widget.NewText(i18n.T(title, call.ItemNumber), widget.StyleStrong),

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/sitting/rollcall"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -17,47 +18,53 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// OpenRecusals shows the page on which recusals are recorded and withdrawn.
-func (a *Area) OpenRecusals(meetingID string) {
+var _ = shell.Handle(openRecusals)
+
+// openRecusals shows the page on which recusals are recorded and withdrawn.
+func openRecusals(env shell.Env, r route.Recusals) {
 	v := &recusalsPage{
-		Area:      a,
-		meetingID: meetingID,
+		Env:       env,
+		meetingID: r.Meeting,
 		scroll:    pane.NewScroll(),
 		reason:    input.NewTextField(i18n.T("chair.reason"), ""),
 	}
 
-	v.draft = pane.NewDraft(a.Shell.Drafts, "recusal/"+meetingID, v.reason)
-	v.reason.OnCancelled = a.Shell.Pop
-	a.Shell.Push(v)
+	v.draft = pane.NewDraft(env.Drafts, "recusal/"+r.Meeting, v.reason)
+	v.reason.OnCancelled = env.Shell.Pop
+	env.Shell.Push(v)
 }
 
 type recusalsPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	meetingID string
 	scroll    *widget.Scroll
 	reason    *input.TextField
 	draft     *pane.Draft
-	items     []rollcall.RecusalItem
-	item      meeting.ItemID   // selected
-	person    meeting.PersonID // selected
+	model     recusalsModel
+}
+
+type recusalsModel struct {
+	items  []rollcall.RecusalItem
+	item   meeting.ItemID   // selected
+	person meeting.PersonID // selected
 }
 
 func (v *recusalsPage) Model() any {
-	v.items = v.RollCall.Recusals(v.meetingID)
-	if len(v.items) == 1 {
-		v.item = v.items[0].ID
+	v.model.items = v.RollCall.Recusals(v.meetingID)
+	if len(v.model.items) == 1 {
+		v.model.item = v.model.items[0].ID
 	}
 	if _, people := v.selectedItem(); len(people) == 1 {
-		v.person = people[0].ID
+		v.model.person = people[0].ID
 	}
-	return []any{v.items, v.item, v.person}
+	return v.model
 }
 
 func (v *recusalsPage) selectedItem() (index int, people []rollcall.RecusalRow) {
-	index = slices.IndexFunc(v.items, func(i rollcall.RecusalItem) bool { return i.ID == v.item })
+	index = slices.IndexFunc(v.model.items, func(i rollcall.RecusalItem) bool { return i.ID == v.model.item })
 	if index >= 0 {
-		people = v.items[index].People
+		people = v.model.items[index].People
 	}
 	return index, people
 }
@@ -66,13 +73,13 @@ func (v *recusalsPage) Title() string { return i18n.T("recusal.title") }
 
 func (v *recusalsPage) Draw() fyne.CanvasObject {
 	objects := v.formObjects()
-	for _, item := range v.items {
+	for _, item := range v.model.items {
 		for _, p := range item.People {
 			if p.Reason == "" {
 				continue
 			}
 			withdraw := widget.NewButton(i18n.T("recusal.withdraw"), widget.ButtonTinted, func() {
-				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.WithdrawRecusal{Item: item.ID, Person: p.ID}))
+				v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.WithdrawRecusal{Item: item.ID, Person: p.ID}))
 			})
 			title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", item.Number), p.Name), widget.StyleBody)
 			objects = append(objects,
@@ -86,7 +93,7 @@ func (v *recusalsPage) Draw() fyne.CanvasObject {
 
 func (v *recusalsPage) formObjects() []fyne.CanvasObject {
 	var itemOptions, personOptions []input.MenuOption
-	items := v.items
+	items := v.model.items
 	for _, i := range items {
 		itemOptions = append(itemOptions, input.MenuOption{Label: i.Number + ". " + i.Title})
 	}
@@ -96,17 +103,17 @@ func (v *recusalsPage) formObjects() []fyne.CanvasObject {
 		personOptions = append(personOptions, input.MenuOption{Label: p.Name, Detail: p.FullPosition()})
 	}
 
-	person := slices.IndexFunc(people, func(p rollcall.RecusalRow) bool { return p.ID == v.person })
+	person := slices.IndexFunc(people, func(p rollcall.RecusalRow) bool { return p.ID == v.model.person })
 	declare := widget.NewButton(i18n.T("recusal.declare"), widget.ButtonFilled, v.declare)
 	declare.SetEnabled(person >= 0)
 
 	return []fyne.CanvasObject{widget.NewText(i18n.T("recusal.help"), widget.StyleSecondary),
 		input.NewDropDown(i18n.T("recusal.item"), itemOptions, item, func(i int) {
-			v.item = items[i].ID
+			v.model.item = items[i].ID
 			v.Shell.Refresh()
 		}),
 		input.NewDropDown(i18n.T("desk.person_name"), personOptions, person, func(i int) {
-			v.person = people[i].ID
+			v.model.person = people[i].ID
 			v.Shell.Refresh()
 		}),
 		v.reason, widget.DialogButtons(declare)}
@@ -114,15 +121,16 @@ func (v *recusalsPage) formObjects() []fyne.CanvasObject {
 
 func (v *recusalsPage) declare() {
 	reason := strings.TrimSpace(v.reason.Text())
+	declaration := meeting.DeclareRecusal{Item: v.model.item, Person: v.model.person, Reason: reason}
 	problem := ""
 	if n := utf8.RuneCountInString(reason); n == 0 || n > meeting.MaxRecusalReason {
 		problem = i18n.T("recusal.reason_needed", meeting.MaxRecusalReason)
-	} else if err := v.Commands.Submit(v.meetingID, meeting.DeclareRecusal{Item: v.item, Person: v.person, Reason: reason}); err != nil {
+	} else if err := v.Device.Submit(v.meetingID, declaration); err != nil {
 		problem = i18n.ErrorMessage(err)
 	} else {
 		v.reason.SetText("")
 		v.draft.Discard()
-		v.draft = pane.NewDraft(v.Shell.Drafts, "recusal/"+v.meetingID, v.reason)
+		v.draft = pane.NewDraft(v.Drafts, "recusal/"+v.meetingID, v.reason)
 	}
 
 	v.reason.SetError(problem)

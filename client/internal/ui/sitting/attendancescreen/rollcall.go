@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/sitting/rollcall"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -22,14 +23,16 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Open shows the attendance list of a meeting.
-func (a *Area) Open(meetingID string) {
-	a.Shell.Push(a.withServiceCalls(meetingID, a.newRollCallPage(meetingID)))
+var _ = shell.Handle(openRollCall)
+
+// openRollCall shows the attendance list of a meeting.
+func openRollCall(env shell.Env, r route.Attendance) {
+	env.Shell.Push(withServiceCalls(env, r.Meeting, newRollCallPage(env, r.Meeting)))
 }
 
-func (a *Area) newRollCallPage(meetingID string) *rollCallPage {
+func newRollCallPage(env shell.Env, meetingID string) *rollCallPage {
 	v := &rollCallPage{
-		Area:      a,
+		Env:       env,
 		meetingID: meetingID,
 		scroll:    pane.NewScroll(),
 		search:    input.NewSearchField("desk.find_name"),
@@ -38,8 +41,8 @@ func (a *Area) newRollCallPage(meetingID string) *rollCallPage {
 		builtRows: map[meeting.PersonID]*builtRow{},
 	}
 
-	v.search.OnChanged = func(string) { a.Shell.Refresh() }
-	v.search.OnCancelled = a.Shell.GoBack
+	v.search.OnChanged = func(string) { env.Shell.Refresh() }
+	v.search.OnCancelled = env.Shell.GoBack
 	v.search.OnWheel(v.scroll.Scrolled)
 	v.table.SetParentScroll(v.scroll)
 
@@ -48,8 +51,8 @@ func (a *Area) newRollCallPage(meetingID string) *rollCallPage {
 
 // rollCallPage is the attendance list. A secretary records presence with a tap; for the chair it is read-only.
 type rollCallPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	meetingID      string
 	scroll         *widget.Scroll
 	search         *input.TextField
@@ -64,7 +67,6 @@ type rollCallPage struct {
 
 type rollCallModel struct {
 	View      rollcall.AttendanceView
-	Language  i18n.Language
 	Query     string
 	Selection []string
 	Connected map[string]bool
@@ -75,7 +77,6 @@ func (v *rollCallPage) Model() any {
 	v.fetchConnectedIfDue()
 	return rollCallModel{
 		View:      v.attendanceView,
-		Language:  i18n.CurrentLanguage(),
 		Query:     v.search.Text(),
 		Selection: v.table.Selection(),
 		Connected: v.connected,
@@ -126,7 +127,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("attendance.tap"), widget.StyleSecondary))
 	}
 
-	if a.HasSitting && v.Shell.Options.SaveFile != nil {
+	if a.HasSitting {
 		get := func(key, format string) fyne.CanvasObject {
 			return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() { v.exportAttendanceList(format) }).WithIcon(icons.Download)
 		}
@@ -150,7 +151,7 @@ func (v *rollCallPage) earlyNotice() []fyne.CanvasObject {
 	if m := v.attendanceView; m.CanStartNext {
 		return []fyne.CanvasObject{
 			widget.NewBanner(widget.BannerInfo, i18n.T("attendance.of_ended", m.SittingNumber), i18n.T("attendance.start_next"), func() {
-				v.Shell.ShowErrorToast(v.Commands.Submit(v.meetingID, meeting.RecordPresence{
+				v.Shell.ShowErrorToast(v.Device.Submit(v.meetingID, meeting.RecordPresence{
 					As:      attendance.Present,
 					Sitting: m.SittingNumber + 1,
 				}))
@@ -167,7 +168,7 @@ func (v *rollCallPage) earlyNotice() []fyne.CanvasObject {
 
 // toolbar returns the search field, the button for the seating plan, and actions.
 func (v *rollCallPage) toolbar(actions []fyne.CanvasObject) fyne.CanvasObject {
-	seats := widget.NewButton(i18n.T("seats.title"), widget.ButtonTinted, func() { v.openSeatingPlan(v.meetingID) })
+	seats := widget.NewButton(i18n.T("seats.title"), widget.ButtonTinted, func() { openSeatingPlan(v.Env, v.meetingID) })
 	return widget.Row(8, 0, append([]fyne.CanvasObject{v.search, seats.WithIcon(icons.LayoutGrid)}, actions...)...)
 }
 

@@ -28,8 +28,8 @@ import (
 // seatingPage shows the seating plan. A secretary seats everybody with one tap, or one person by tapping the person
 // and then the seat. For the chair it is read-only.
 type seatingPage struct {
-	shell.BaseView
-	*Area
+	pane.BaseView
+	shell.Env
 	meetingID string
 	scroll    *widget.Scroll
 	seatsView rollcall.SeatsView
@@ -45,11 +45,10 @@ type seatingModel struct {
 	SelectedPerson   meeting.PersonID
 	ZoomedSeatNumber int
 	Width            float32
-	Language         i18n.Language
 }
 
-func (a *Area) openSeatingPlan(meetingID string) {
-	v := &seatingPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), unseated: table.New(table.Column{})}
+func openSeatingPlan(env shell.Env, meetingID string) {
+	v := &seatingPage{Env: env, meetingID: meetingID, scroll: pane.NewScroll(), unseated: table.New(table.Column{})}
 	v.unseated.SetParentScroll(v.scroll)
 	v.unseated.OnActivated = func(id string) {
 		people := v.seatsView.PeopleWithoutSeat
@@ -59,7 +58,7 @@ func (a *Area) openSeatingPlan(meetingID string) {
 		}
 	}
 
-	a.Shell.Push(v)
+	env.Shell.Push(v)
 }
 
 func (v *seatingPage) Model() any {
@@ -73,7 +72,6 @@ func (v *seatingPage) Model() any {
 		SelectedPerson:   v.selectedPerson.ID,
 		ZoomedSeatNumber: v.zoomedSeatNumber,
 		Width:            v.Shell.Host.Stack.Object().Size().Width,
-		Language:         i18n.CurrentLanguage(),
 	}
 }
 
@@ -147,7 +145,7 @@ func (v *seatingPage) buildUnseated() []fyne.CanvasObject {
 
 func (v *seatingPage) arrange(cmd meeting.ArrangeSeats) {
 	v.zoomedSeatNumber = 0
-	v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, cmd))
+	v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, cmd))
 }
 
 // translationKeysBySeatingShape maps each seating layout to its translation key.
@@ -192,11 +190,9 @@ func (v *seatingPage) buildControls() []fyne.CanvasObject {
 		}).WithIcon(icons.Plus))
 	}
 
-	if v.Shell.Options.SaveFile != nil { // the door has a QR code even without a seating plan
-		out = append(out, widget.NewButton(i18n.T("seats.cards"), widget.ButtonTinted, func() {
-			v.Shell.Download(v.RollCall.SeatCards(v.meetingID), "ma-qr-bao-co-mat.pdf")
-		}).WithIcon(icons.QRCode))
-	}
+	out = append(out, widget.NewButton(i18n.T("seats.cards"), widget.ButtonTinted, func() {
+		v.Shell.Download(v.RollCall.SeatCards(v.meetingID), "ma-qr-bao-co-mat.pdf")
+	}).WithIcon(icons.QRCode))
 
 	return out
 }
@@ -347,7 +343,7 @@ func (v *seatingPage) onSeatTapped(seatNumber int, tooSmall bool) {
 	case v.selectedPerson.ID != "":
 		who := v.selectedPerson.ID
 		v.selectedPerson = device.PersonRow{}
-		v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.AssignSeat{
+		v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.AssignSeat{
 			Person:           who,
 			Seat:             seatNumber,
 			ExpectedOccupant: seat.Person.ID,
@@ -397,7 +393,7 @@ func (v *seatingPage) buildFooter() fyne.CanvasObject {
 	if slices.ContainsFunc(v.seatsView.Seats, func(s rollcall.SeatRow) bool { return s.Person.ID == who }) {
 		add("seats.take_away", icons.X, func() {
 			v.selectedPerson = device.PersonRow{}
-			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.AssignSeat{Person: who}))
+			v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.AssignSeat{Person: who}))
 		})
 	}
 

@@ -7,22 +7,25 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/sitting/requestscreen"
 )
 
 // viewWithServiceCalls shows the pending assistance requests below a view, outside its scrolling area.
 type viewWithServiceCalls struct {
-	shell.View
+	pane.View
 	load  func() display.Section
 	calls display.Section
 }
 
-func (a *Area) withServiceCalls(meetingID string, v shell.View) shell.View {
-	return &viewWithServiceCalls{View: v, load: func() display.Section { return a.ServiceCallSection(meetingID) }}
+type serviceCallsModel struct{ view, calls any }
+
+func withServiceCalls(env shell.Env, meetingID string, v pane.View) pane.View {
+	return &viewWithServiceCalls{View: v, load: func() display.Section { return requestscreen.PendingCallsSection(env, meetingID) }}
 }
 
 func (v *viewWithServiceCalls) Model() any {
 	v.calls = v.load()
-	return []any{v.View.Model(), v.calls.Model}
+	return serviceCallsModel{view: v.View.Model(), calls: v.calls.Model}
 }
 
 func (v *viewWithServiceCalls) Draw() fyne.CanvasObject {

@@ -119,27 +119,26 @@ func reporterText(i agenda.ItemRow) string {
 
 // buildPresentationPanel shows what is on the projector, who is presenting, and how many participants are following
 // the presenter's pages on their devices.
-func (s *Screen) buildPresentationPanel() fyne.CanvasObject {
-	v := s.view
-	p := v.Presenting
+func (s *Screen) buildPresentationPanel(m projectorModel) fyne.CanvasObject {
+	p := m.presenting
 
 	who := i18n.T("presenter.nobody")
 	if p.PresenterName != "" {
 		who = i18n.T("presenter.is", p.PresenterName)
 	}
-	if p.UserIsPresenter && v.RepresentedChairName == "" {
+	if p.UserIsPresenter && s.view.RepresentedChairName == "" {
 		who = i18n.T("presenter.you_turn")
 	}
 
 	objects := []fyne.CanvasObject{
 		widget.NewText(i18n.T("chair.screen_shows"), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
-		widget.NewText(s.projectorText(), widget.StyleCardTitle)}
+		widget.NewText(m.description, widget.StyleCardTitle)}
 	if seen := s.restrictedAudienceText(); seen != "" {
 		objects = append(objects, widget.NewText(seen, widget.StyleBody))
 	}
 
 	objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(who, widget.ChipAccent).WithIcon(icons.Presentation),
-		widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).
+		widget.NewChip(i18n.T("presenter.followers", m.followers.Following, m.followers.NotFollowing), widget.ChipNeutral).
 			WithIcon(icons.Users)))
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
@@ -195,7 +194,7 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 			s.closePagesAndShowResult(s.submit(meeting.GivePresenter{Item: s.view.CurrentItem, To: w.Person}))
 		})
 		decline := widget.NewButton(i18n.T("chair.decline"), widget.ButtonPlain, func() {
-			s.shell.ShowCommandResult(s.submit(meeting.CancelPresenterRequest{Item: s.view.CurrentItem, Person: w.Person}))
+			s.Shell.ShowCommandResult(s.submit(meeting.CancelPresenterRequest{Item: s.view.CurrentItem, Person: w.Person}))
 		})
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.AccentColor, 24),
 			widget.Column(0, widget.NewText(w.Name, widget.StyleBody), widget.NewText(w.Position, widget.StyleSecondary))),

@@ -13,28 +13,17 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
-
-// SpeakerQueueService is the part of the speaker service that the speaker queue uses.
-type SpeakerQueueService interface {
-	Floor(meetingID string) speakers.SpeakerQueueView
-	SpeakerCandidates(meetingID string) []device.PersonRow
-	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
-	GiveFloor(meetingID string, person meeting.PersonID, asPresenter bool) error
-	ExtendSpeakingTime(meetingID string, extra time.Duration) error
-	EndSpeech(meetingID string, person meeting.PersonID) error
-	SetSpeechTimeLimit(meetingID string, limit time.Duration)
-	questionActions
-}
 
 // speechTimeExtension is the extra time that one tap gives the speaker.
 const speechTimeExtension = 2 * time.Minute
 
 // floorSection is the speaker queue section of the chair's console. All methods must be called on the main goroutine.
 type floorSection struct {
-	service       SpeakerQueueService
+	service       *speakers.Service
 	commands      device.Submitter
 	meetingID     string
 	pageStack     *pane.Stack
@@ -48,13 +37,14 @@ type floorSection struct {
 	speakerTimerChip *widget.Chip
 }
 
-// newFloorSection creates the speaker queue section for a meeting. onResult receives the result of each command.
-func newFloorSection(actions SpeakerQueueService, commands device.Submitter, meetingID string, onResult func(error)) *floorSection {
+// newFloorSection creates the speaker queue section for a meeting.
+func newFloorSection(env shell.Env, meetingID string) *floorSection {
 	return &floorSection{
-		service:          actions,
-		commands:         commands,
+		service:          env.Speakers,
+		commands:         env.Device,
 		meetingID:        meetingID,
-		onResult:         onResult,
+		pageStack:        env.Shell.Host.Stack,
+		onResult:         env.Shell.ShowCommandResult,
 		component:        pane.NewComponent(),
 		questions:        pane.NewComponent(),
 		speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock),
@@ -62,9 +52,6 @@ func newFloorSection(actions SpeakerQueueService, commands device.Submitter, mee
 }
 
 func (c *floorSection) submit(cmd meeting.Command) error { return c.commands.Submit(c.meetingID, cmd) }
-
-// Attach sets the stack on which the section opens its pages.
-func (c *floorSection) Attach(stack *pane.Stack) { c.pageStack = stack }
 
 // Object returns the content to place in the console.
 func (c *floorSection) Object() fyne.CanvasObject { return c.component.Object() }
@@ -75,15 +62,23 @@ func (c *floorSection) QuestionsObject() fyne.CanvasObject { return c.questions.
 // View returns the queue as of the last Refresh.
 func (c *floorSection) View() speakers.SpeakerQueueView { return c.view }
 
-// Refresh updates the section from the controller and reports whether anything was rebuilt.
+type queueModel struct {
+	view       speakers.SpeakerQueueView
+	timerWidth float32 // a wider chip needs a new layout
+}
+
+// Refresh updates the section from the service and reports whether anything was rebuilt.
 func (c *floorSection) Refresh() bool {
 	c.view = c.service.Floor(c.meetingID)
 	c.questionsView = c.service.Questions(c.meetingID)
 	if c.view.Speaker.ID != "" {
 		display.FollowSpeech(c.speakerTimerChip, c.view.Speaker.SpeechClock)
 	}
-	changed := c.questions.RebuildIfChanged([]any{c.questionsView, c.view.CanGiveFloor}, c.buildQuestions)
-	return c.component.RebuildIfChanged([]any{c.view, c.speakerTimerChip.NaturalWidth()}, c.build) || changed
+	questions := questionsModel{view: c.questionsView, canGiveFloor: c.view.CanGiveFloor}
+	changed := c.questions.RebuildIfChanged(questions, func() fyne.CanvasObject { return c.buildQuestions(questions) })
+
+	queue := queueModel{view: c.view, timerWidth: c.speakerTimerChip.NaturalWidth()}
+	return c.component.RebuildIfChanged(queue, func() fyne.CanvasObject { return c.build(queue.view) }) || changed
 }
 
 func (c *floorSection) showCommandResult(err error) {
@@ -98,8 +93,7 @@ func (c *floorSection) closePagesAndShowResult(err error) {
 	c.showCommandResult(err)
 }
 
-func (c *floorSection) build() fyne.CanvasObject {
-	v := c.view
+func (c *floorSection) build(v speakers.SpeakerQueueView) fyne.CanvasObject {
 	if v.Item == "" || !v.CanAddSpeakers {
 		return nil
 	}
@@ -107,7 +101,7 @@ func (c *floorSection) build() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{
 		widget.NewText(i18n.T("floor.waiting", v.QueueLength), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
 	}
-	objects = append(objects, c.buildCurrentSpeaker()...)
+	objects = append(objects, c.buildCurrentSpeaker(v)...)
 	enter := widget.NewButton(i18n.T("floor.enter"), widget.ButtonTinted, c.openAddSpeakerPage).WithIcon(icons.Plus)
 
 	more := widget.NewButton(i18n.T("floor.options"), widget.ButtonPlain, c.openQueueOptions).WithIcon(icons.Ellipsis)
@@ -116,13 +110,13 @@ func (c *floorSection) build() fyne.CanvasObject {
 	}
 
 	objects = append(objects, widget.NewWrappingRow(8, enter, more)) // above the queue, which may be long
-	objects = append(objects, c.buildQueue()...)
+	objects = append(objects, c.buildQueue(v)...)
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 
 // buildCurrentSpeaker shows the current speaker and their time.
-func (c *floorSection) buildCurrentSpeaker() []fyne.CanvasObject {
-	s := c.view.Speaker
+func (c *floorSection) buildCurrentSpeaker(v speakers.SpeakerQueueView) []fyne.CanvasObject {
+	s := v.Speaker
 	if s.ID == "" {
 		return nil
 	}
@@ -130,7 +124,7 @@ func (c *floorSection) buildCurrentSpeaker() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{
 		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.AccentColor)), c.speakerTimerChip),
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.FullPosition(), widget.StyleSecondary))}
-	if c.view.CanGiveFloor {
+	if v.CanGiveFloor {
 		buttons := []fyne.CanvasObject{
 			widget.NewButton(i18n.T("floor.end"), widget.ButtonTinted, func() {
 				c.showCommandResult(c.service.EndSpeech(c.meetingID, s.ID))
@@ -151,8 +145,7 @@ func (c *floorSection) buildCurrentSpeaker() []fyne.CanvasObject {
 }
 
 // buildQueue shows a button that lets the next person speak, followed by the speaker queue.
-func (c *floorSection) buildQueue() []fyne.CanvasObject {
-	v := c.view
+func (c *floorSection) buildQueue(v speakers.SpeakerQueueView) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	if v.QueueClosed {
 		closed := widget.NewChip(i18n.T("floor.closed"), widget.ChipNeutral)

@@ -16,9 +16,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// pushPage opens a page on top of the open pages. See pane.Stack.PushPageWithModel.
+// pushPage opens a page on top of the open pages. See pane.Page.
 func (c *floorSection) pushPage(model func() (any, bool), build func() fyne.CanvasObject) {
-	c.pageStack.PushPageWithModel(model, build)
+	c.pageStack.Push(&pane.Page{Load: model, Build: build})
 }
 
 func (c *floorSection) closeTopPage() { c.pageStack.Back() }
@@ -31,18 +31,26 @@ func (c *floorSection) findInQueue(person meeting.PersonID, kind floor.Kind) (sp
 	return c.view.Queue[at], at
 }
 
+type waitingSpeakerModel struct {
+	speaker      speakers.WaitingSpeaker
+	position     int // 0-based
+	canGiveFloor bool
+}
+
 // OpenWaitingSpeaker opens the page with the actions for a waiting speaker.
 func (c *floorSection) OpenWaitingSpeaker(person meeting.PersonID, kind floor.Kind) {
+	var m waitingSpeakerModel
 	c.pushPage(func() (any, bool) {
 		w, at := c.findInQueue(person, kind)
-		return []any{w, at, c.view.CanGiveFloor}, at >= 0
+		m = waitingSpeakerModel{speaker: w, position: at, canGiveFloor: c.view.CanGiveFloor}
+		return m, at >= 0
 	}, func() fyne.CanvasObject {
-		w, at := c.findInQueue(person, kind)
+		w := m.speaker
 		objects := []fyne.CanvasObject{
 			widget.NewText(w.Name, widget.StyleHeading),
 			widget.NewText(speakerDetails(w), widget.StyleSecondary),
 		}
-		if c.view.CanGiveFloor {
+		if m.canGiveFloor {
 			objects = append(objects,
 				widget.NewButton(i18n.T("floor.invite_short"), widget.ButtonFilled, func() {
 					c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, false))
@@ -52,7 +60,7 @@ func (c *floorSection) OpenWaitingSpeaker(person meeting.PersonID, kind floor.Ki
 				widget.NewButton(i18n.T("floor.invite_present"), widget.ButtonTinted, func() {
 					c.closePagesAndShowResult(c.service.GiveFloor(c.meetingID, person, true))
 				}).WithIcon(icons.Presentation))
-			if at > 0 {
+			if m.position > 0 {
 				first := c.view.Queue[0].ID
 				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.ButtonTinted, func() {
 					c.closePagesAndShowResult(c.submit(meeting.MoveFloorRequest{Item: c.view.Item, Person: person, Before: first}))
@@ -97,19 +105,26 @@ var (
 	speechTimeLimits = []time.Duration{0, 3 * time.Minute, 5 * time.Minute, 7 * time.Minute, 10 * time.Minute}
 )
 
+type queueOptionsModel struct {
+	order                                 floor.QueueOrder
+	timeLimit                             time.Duration
+	isClosed, showsClock, allowsQuestions bool
+}
+
 // openQueueOptions opens the page that sets the time limit, the queue order, and whether requests and questions are
 // accepted.
 func (c *floorSection) openQueueOptions() {
+	var m queueOptionsModel
 	c.pushPage(func() (any, bool) {
-		return []any{
-			c.view.SortOrder,
-			c.view.TimeLimit,
-			c.view.QueueClosed,
-			c.view.ClockOnProjector,
-			c.questionsView.Enabled,
-		}, c.view.CanGiveFloor
+		m = queueOptionsModel{
+			order:           c.view.SortOrder,
+			timeLimit:       c.view.TimeLimit,
+			isClosed:        c.view.QueueClosed,
+			showsClock:      c.view.ClockOnProjector,
+			allowsQuestions: c.questionsView.Enabled,
+		}
+		return m, c.view.CanGiveFloor
 	}, func() fyne.CanvasObject {
-		v := c.view
 		orders := []string{i18n.T("floor.by_turn"), i18n.T("floor.by_precedence"), i18n.T("floor.by_least")}
 
 		each := make([]string, len(speechTimeLimits))
@@ -118,25 +133,25 @@ func (c *floorSection) openQueueOptions() {
 		}
 
 		each[0] = i18n.T("floor.no_limit")
-		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.QueueClosed],
+		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[m.isClosed],
 			func(i int) { c.showCommandResult(c.submit(meeting.CloseSpeakerList{Item: c.view.Item, On: i == 1})) })
 
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleSecondary),
-			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) {
+			input.NewChoice(each, slices.Index(speechTimeLimits, m.timeLimit), func(i int) {
 				c.service.SetSpeechTimeLimit(c.meetingID, speechTimeLimits[i])
 				c.showCommandResult(nil)
 			}),
 			widget.NewText(i18n.T("floor.clock"), widget.StyleSecondary),
-			input.NewChoice([]string{i18n.T("floor.clock_off"), i18n.T("floor.clock_on")}, map[bool]int{true: 1}[v.ClockOnProjector],
+			input.NewChoice([]string{i18n.T("floor.clock_off"), i18n.T("floor.clock_on")}, map[bool]int{true: 1}[m.showsClock],
 				func(i int) { c.showCommandResult(c.submit(meeting.SetSpeakerClock{On: i == 1})) }),
 			widget.NewText(i18n.T("floor.order"), widget.StyleSecondary),
-			input.NewChoice(orders, slices.Index(queueSortOrders, v.SortOrder), func(i int) {
+			input.NewChoice(orders, slices.Index(queueSortOrders, m.order), func(i int) {
 				c.showCommandResult(c.submit(meeting.SortFloorRequests{Item: c.view.Item, By: queueSortOrders[i]}))
 			}),
 			widget.NewText(i18n.T("floor.list"), widget.StyleSecondary), list,
 			widget.NewText(i18n.T("question.title"), widget.StyleSecondary),
-			input.NewChoice([]string{i18n.T("question.off"), i18n.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
+			input.NewChoice([]string{i18n.T("question.off"), i18n.T("question.on")}, map[bool]int{true: 1}[m.allowsQuestions],
 				func(i int) { c.showCommandResult(c.submit(meeting.EnableQuestions{On: i == 1})) }))
 	})
 }

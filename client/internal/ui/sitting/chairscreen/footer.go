@@ -43,6 +43,15 @@ func newFooter(s *Screen) *footer {
 	}
 }
 
+// footerModel is what the layout of the footer depends on. The buttons are updated in place.
+type footerModel struct {
+	alternativeLabel string
+	stage            chair.Stage
+	hasNextStep      bool
+	windowSize       fyne.Size
+	controlSize      float32
+}
+
 func (f *footer) refresh() {
 	v := f.screen.view
 	label := nextStepButtonLabel(v.Alternative)
@@ -51,7 +60,14 @@ func (f *footer) refresh() {
 	}
 	f.alternative.set(v.Alternative, label)
 	f.next.set(v.NextStep, f.bigButtonLabel())
-	f.content.RebuildIfChanged([]any{label, v.Stage, v.NextStep.Kind == "", f.screen.windowSize(), theme.ControlSize()}, f.build)
+	m := footerModel{
+		alternativeLabel: label,
+		stage:            v.Stage,
+		hasNextStep:      v.NextStep.Kind != "",
+		windowSize:       f.screen.windowSize(),
+		controlSize:      theme.ControlSize(),
+	}
+	f.content.RebuildIfChanged(m, func() fyne.CanvasObject { return f.build(m) })
 }
 
 // bigButtonLabel names the next speaker if the whole name fits.
@@ -66,7 +82,7 @@ func (f *footer) bigButtonLabel() string {
 		}
 	}
 
-	if key, ok := alternativeLabelKeys[step.Kind]; ok && step.Enabled && f.screen.shell.IsTinyWidth() {
+	if key, ok := alternativeLabelKeys[step.Kind]; ok && step.Enabled && f.screen.Shell.IsTinyWidth() {
 		return i18n.T(key)
 	}
 
@@ -77,7 +93,7 @@ func (f *footer) bigButtonLabel() string {
 func (f *footer) bigButtonSize() fyne.Size {
 	width := min(f.screen.windowSize().Width-theme.Scaled(2*footerPaddingX+2*footerGap)-theme.ControlSize(),
 		min(max(theme.Scaled(bigButtonWidth), f.screen.windowSize().Width/3), theme.Scaled(maxBigButtonWidth)))
-	if f.screen.shell.IsTinyWidth() {
+	if f.screen.Shell.IsTinyWidth() {
 		return fyne.NewSize(f.screen.windowSize().Width-theme.Scaled(4), theme.Scaled(tinyBigButtonHeight))
 	}
 	return fyne.NewSize(width, theme.Scaled(bigButtonHeight))
@@ -85,29 +101,29 @@ func (f *footer) bigButtonSize() fyne.Size {
 
 func (f *footer) height() float32 { return f.bigButtonSize().Height + theme.Scaled(2*footerPaddingY) }
 
-func (f *footer) build() fyne.CanvasObject {
+func (f *footer) build(m footerModel) fyne.CanvasObject {
 	s := f.screen
 	big := f.next.button.WithHeight(widget.ButtonHeightLarge)
-	big.Hidden = s.view.NextStep.Kind == ""
+	big.Hidden = !m.hasNextStep
 
-	if s.shell.IsTinyWidth() {
+	if s.Shell.IsTinyWidth() {
 		big.WithHeight(widget.ButtonHeightNormal) // for its smaller type; the menu is in the header
 		return widget.WithPadding(2, 2, container.NewGridWrap(f.bigButtonSize(), container.NewStack(big)))
 	}
 
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithLabelBeside()
 	row := []fyne.CanvasObject{more, widget.Column(0)}
-	if s.shell.IsCompact() {
+	if s.Shell.IsCompact() {
 		more.WithoutLabel()
 	} else {
-		free := s.windowSize().Width - f.bigButtonSize().Width - theme.Scaled(2*footerPaddingX+3*footerGap) - more.NaturalWidth()
+		free := m.windowSize.Width - f.bigButtonSize().Width - theme.Scaled(2*footerPaddingX+3*footerGap) - more.NaturalWidth()
 		if other := f.alternative.button; other.Label() != "" {
 			width := min(other.NaturalWidth(), free)
 			size := fyne.NewSize(width, other.HeightFor(width))
 			row = append(row, container.NewGridWrap(size, other))
 			free -= width
 		}
-		row[1] = buildStages(s.view.Stage, free)
+		row[1] = buildStages(m.stage, free)
 	}
 
 	row = append(row, container.NewGridWrap(f.bigButtonSize(), container.NewStack(big)))

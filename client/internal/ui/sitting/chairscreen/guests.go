@@ -78,7 +78,7 @@ func (s *Screen) guestButton(step guestGroupAction, guests ...rollcall.GuestRow)
 
 	item := s.view.Guests.Item
 	button := widget.NewButton(i18n.T(step.buttonTranslationKey), widget.ButtonTinted, func() {
-		s.shell.ShowCommandResult(s.submit(meeting.SetGuestPresence{Item: item, People: who, As: step.nextPresence}))
+		s.Shell.ShowCommandResult(s.submit(meeting.SetGuestPresence{Item: item, People: who, As: step.nextPresence}))
 	}).WithIcon(step.icon)
 
 	return widget.NewWrappingRow(theme.Gap, button)

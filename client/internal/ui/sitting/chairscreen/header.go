@@ -10,6 +10,8 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/rollcall"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -17,6 +19,15 @@ import (
 )
 
 const headerHeight = 56
+
+type headerModel struct {
+	title, agendaLabel, shortAgendaLabel string
+	exists                               bool
+	phase                                meeting.Phase
+	quorum, openingQuorum                rollcall.Quorum
+	isHiddenFromProjector, isTiny        bool
+	timeWidth                            float32 // the chip is updated in place, but a wider one needs a new layout
+}
 
 func (s *Screen) refreshHeader() {
 	v := s.view
@@ -40,44 +51,56 @@ func (s *Screen) refreshHeader() {
 	}
 
 	s.timeChip.Set(s.timeText())
-	model := []any{title, long, v.Quorum, v.Phase, v.HiddenFromProjector, s.timeChip.NaturalWidth(), s.shell.IsTinyWidth()}
-	s.header.RebuildIfChanged(model, func() fyne.CanvasObject {
-		items := []widget.BarItem{headerButton(icons.List, long, short, s.openAgenda)}
-		if s.shell.IsTinyWidth() {
-			items = append(items, widget.BarItem{
-				widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithoutLabel(),
-			})
-		} else if v.Exists && v.Phase != meeting.Draft && v.Phase != meeting.Closed {
-			items = append(items, s.attendanceChip())
-		}
+	m := headerModel{
+		title:                 title,
+		agendaLabel:           long,
+		shortAgendaLabel:      short,
+		exists:                v.Exists,
+		phase:                 v.Phase,
+		quorum:                v.Quorum,
+		openingQuorum:         v.OpeningQuorum,
+		isHiddenFromProjector: v.HiddenFromProjector,
+		isTiny:                s.Shell.IsTinyWidth(),
+		timeWidth:             s.timeChip.NaturalWidth(),
+	}
+	s.header.RebuildIfChanged(m, func() fyne.CanvasObject { return s.buildHeader(m) })
+}
 
-		if v.Exists {
-			items = append(items, widget.BarItem{s.timeChip, nil})
-		}
+func (s *Screen) buildHeader(m headerModel) fyne.CanvasObject {
+	items := []widget.BarItem{headerButton(icons.List, m.agendaLabel, m.shortAgendaLabel, s.openAgenda)}
+	if m.isTiny {
+		items = append(items, widget.BarItem{
+			widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithoutLabel(),
+		})
+	} else if m.exists && m.phase != meeting.Draft && m.phase != meeting.Closed {
+		items = append(items, s.attendanceChip(m))
+	}
+	if m.exists {
+		items = append(items, widget.BarItem{s.timeChip, nil})
+	}
 
-		middle := widget.NewBarTitle(title, title)
-		if v.HiddenFromProjector {
-			middle.WithIcon(icons.Lock)
-		}
+	middle := widget.NewBarTitle(m.title, m.title)
+	if m.isHiddenFromProjector {
+		middle.WithIcon(icons.Lock)
+	}
 
-		height := float32(headerHeight)
-		if s.shell.IsTinyWidth() {
-			height = widget.CompactHeight
-		}
+	height := float32(headerHeight)
+	if m.isTiny {
+		height = widget.CompactHeight
+	}
 
-		return widget.NewHeaderBar(height, "", s.shell.Pop, middle, items...).WithLeadingItems(1)
-	})
+	return widget.NewHeaderBar(height, "", s.Shell.Pop, middle, items...).WithLeadingItems(1)
 }
 
 // attendanceChip is green with a quorum, and opens the attendance list.
-func (s *Screen) attendanceChip() widget.BarItem {
-	q := s.view.Quorum
+func (s *Screen) attendanceChip(m headerModel) widget.BarItem {
+	q := m.quorum
 	icon := icons.Users
 	kind := widget.ChipPositive
 
 	labelKey := "chair.present"
-	if s.view.Phase == meeting.Published && s.view.OpeningQuorum.Present > q.Present {
-		q = s.view.OpeningQuorum
+	if m.phase == meeting.Published && m.openingQuorum.Present > q.Present {
+		q = m.openingQuorum
 		labelKey = "chair.present_with_chair" // who is not on the roll call yet
 	}
 
@@ -86,7 +109,7 @@ func (s *Screen) attendanceChip() widget.BarItem {
 		kind = widget.ChipNegative
 	}
 
-	open := func() { s.links.OpenAttendance(s.meetingID) }
+	open := func() { s.Shell.Go(route.Attendance{Meeting: s.meetingID}) }
 	full := widget.NewIconButton(icon, i18n.T(labelKey, q.Present, q.Members), open).AsChip(kind)
 	short := widget.NewIconButton(icon, fmt.Sprint(q.Present, "/", q.Members), open).AsChip(kind)
 	return widget.BarItem{full, short, full.IconOnly().AsChip(kind)}

@@ -2,6 +2,7 @@ package chairscreen
 
 import (
 	"phonghop/assets/icons"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -17,7 +18,7 @@ func (s *Screen) openMoreActions() {
 		}
 	}
 
-	add(v.Alternative.Enabled && s.shell.IsCompact(), icons.ChevronRight, nextStepButtonLabel(v.Alternative), func() {
+	add(v.Alternative.Enabled && s.Shell.IsCompact(), icons.ChevronRight, nextStepButtonLabel(v.Alternative), func() {
 		s.runStep(v.Alternative)
 	})
 	add(v.ItemToReturnTo.ID != "", icons.Undo2, i18n.T("chair.undo"), s.returnToItem)
@@ -31,21 +32,21 @@ func (s *Screen) openMoreActions() {
 	add(s.votes.VoteCount() > 0, icons.Vote, i18n.T("vote.chair.all", s.votes.VoteCount()), s.votes.OpenAllVotes)
 	add(len(v.Guests.Rows) > 0, icons.LogIn, i18n.T("guests.title", v.Guests.ItemNumber), s.openGuests)
 	add(s.currentConclusion().Revision > 0, icons.FileText, i18n.T("conclusion.title"), func() {
-		s.links.OpenConclusion(s.meetingID, v.CurrentItem)
+		s.Shell.Go(route.Conclusion{Meeting: s.meetingID, Item: v.CurrentItem})
 	})
 	add(v.CanHandOverChair, icons.UserCheck, i18n.T("chair.hand_over"), s.pickNewChair)
 	add(canChooseActingSecretaries(v), icons.Users, i18n.T("chair.secretaries"), s.openActingSecretaries)
 	add(v.CanEndSitting, icons.Clock, i18n.T("chair.end_sitting"), s.confirmEndSitting)
 	add(v.CanCloseMeeting, icons.Square, i18n.T("chair.close_meeting"), s.confirmCloseMeeting)
-	add(s.shell.IsTinyWidth(), icons.Users, i18n.T("attendance.title"), func() { s.links.OpenAttendance(s.meetingID) })
-	add(len(items) == 0 || s.shell.IsTinyWidth(), icons.List, i18n.T("agenda.title"), s.openAgenda)
-	widget.ShowMenu(s.shell.Window.Canvas(), items...)
+	add(s.Shell.IsTinyWidth(), icons.Users, i18n.T("attendance.title"), func() { s.Shell.Go(route.Attendance{Meeting: s.meetingID}) })
+	add(len(items) == 0 || s.Shell.IsTinyWidth(), icons.List, i18n.T("agenda.title"), s.openAgenda)
+	widget.ShowMenu(s.Shell.Window.Canvas(), items...)
 }
 
 // chairRole says who runs the sitting, with the action that changes it. All are zero if the user simply presides.
 func (s *Screen) chairRole() (text, label string, action func()) {
 	stop := func(who meeting.PersonID) func() {
-		return func() { s.shell.ShowCommandResult(s.submit(meeting.AllowActing{Person: who})) }
+		return func() { s.Shell.ShowCommandResult(s.submit(meeting.AllowActing{Person: who})) }
 	}
 	v := s.view
 	by := s.view.SecretaryActingWithoutConsent
@@ -58,14 +59,8 @@ func (s *Screen) chairRole() (text, label string, action func()) {
 		return i18n.T("chair.covered_by", by.Name), i18n.T("chair.stop_cover"), stop(by.ID)
 	case v.CanTakeChair:
 		return i18n.T("meetings.chair", v.PresidingName), i18n.T("alone.preside"),
-			func() { s.shell.ShowCommandResult(s.services.Chair.HandOverChair(s.meetingID, v.Me.Person)) }
+			func() { s.Shell.ShowCommandResult(s.Chair.HandOverChair(s.meetingID, v.Me.Person)) }
 	}
 
 	return "", "", nil
-}
-
-func (s *Screen) openActingSecretaries() {
-	s.pushSection(i18n.T("chair.secretaries"), func() (any, bool) {
-		return []any{s.view.Secretaries, s.view.ActingSecretaries}, canChooseActingSecretaries(s.view)
-	}, s.buildActingSecretaryList)
 }

@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/chair"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -19,9 +20,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// pushPage opens a page on top of the open pages. See pane.Stack.PushPageWithModel.
+// pushPage opens a page on top of the open pages. See pane.Page.
 func (s *Screen) pushPage(model func() (any, bool), build func() fyne.CanvasObject) {
-	s.pageStack.PushPageWithModel(model, build)
+	s.pageStack.Push(&pane.Page{Load: model, Build: build})
 }
 
 // pushSection opens a page with a title and one object.
@@ -34,7 +35,7 @@ func (s *Screen) closeTopPage() { s.pageStack.Back() }
 // closePagesAndShowResult closes all pages and shows the result of a command on the console.
 func (s *Screen) closePagesAndShowResult(err error) {
 	s.pageStack.Clear()
-	s.shell.ShowCommandResult(err)
+	s.Shell.ShowCommandResult(err)
 }
 
 func (s *Screen) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
@@ -45,26 +46,40 @@ func (s *Screen) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 	return s.view.Items[i], true
 }
 
+// itemModel is what the page of an item shows. The agenda.ItemRow itself changes with the clock, the downloads and the votes.
+type itemModel struct {
+	row              agendaRow
+	state            meeting.ItemState
+	reporter, script string
+	canReadDocuments bool
+	documentCount    int
+
+	phase         meeting.Phase
+	currentItem   meeting.ItemID
+	canRunMeeting bool
+}
+
 // openItem opens the page with the actions for an agenda item.
 func (s *Screen) openItem(id meeting.ItemID) {
+	var m itemModel
 	s.pushPage(func() (any, bool) {
 		i, ok := s.findItem(id)
-		script, _ := s.services.Scripts.Script(s.meetingID, id)
-		return []any{
-			script,
-			newAgendaRow(i),
-			i.State,
-			i.CanReadDocuments,
-			i.ReporterName,
-			i.Unit,
-			s.view.Phase,
-			s.view.CurrentItem,
-			len(i.Documents),
-			s.canRunMeeting(),
-		}, ok
+		script, _ := s.Chair.Script(s.meetingID, id)
+		m = itemModel{
+			row:              newAgendaRow(i),
+			state:            i.State,
+			reporter:         reporterText(i),
+			script:           script,
+			canReadDocuments: i.CanReadDocuments,
+			documentCount:    len(i.Documents),
+			phase:            s.view.Phase,
+			currentItem:      s.view.CurrentItem,
+			canRunMeeting:    s.canRunMeeting(),
+		}
+		return m, ok
 	}, func() fyne.CanvasObject {
 		i, _ := s.findItem(id)
-		r := newAgendaRow(i)
+		r := m.row
 
 		objects := []fyne.CanvasObject{widget.NewText(r.Title, widget.StyleHeading)}
 		if i.Restricted && i.Title != "" {
@@ -74,23 +89,23 @@ func (s *Screen) openItem(id meeting.ItemID) {
 			))
 		}
 
-		for _, line := range []string{reporterText(i), r.Subtitle} {
+		for _, line := range []string{m.reporter, r.Subtitle} {
 			if line != "" {
 				objects = append(objects, widget.NewText(line, widget.StyleSecondary))
 			}
 		}
 
-		objects = append(objects, s.itemButtons(i)...)
+		objects = append(objects, s.itemButtons(m, i)...)
 		for _, d := range i.Documents {
 			objects = append(objects,
 				widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, ShowChevron: true}, func() {
 					s.pageStack.Clear()
-					s.links.OpenDocument(s.meetingID, d)
+					s.Shell.Go(route.Document{Meeting: s.meetingID, Row: d})
 				}),
 			)
 		}
 
-		if script := s.scriptPanel.Build(s.meetingID, i, s.shell.Refresh); script != nil {
+		if script := s.scriptPanel.Build(s.meetingID, i, s.Shell.Refresh); script != nil {
 			objects = append(objects, script)
 		}
 
@@ -105,18 +120,17 @@ func (s *Screen) canRunMeeting() bool {
 }
 
 // itemButtons returns the buttons for the actions that the item's state allows.
-func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
-	v := s.view
+func (s *Screen) itemButtons(m itemModel, i agenda.ItemRow) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(label string, kind widget.ButtonKind, icon icons.Name, do func()) {
 		out = append(out, widget.NewButton(label, kind, do).WithIcon(icon))
 	}
 
-	if !s.canRunMeeting() && v.Phase != meeting.Published {
+	if !m.canRunMeeting && m.phase != meeting.Published {
 		return out
 	}
 
-	inSitting := v.Phase == meeting.Open
+	inSitting := m.phase == meeting.Open
 	if inSitting && !i.IsCurrent {
 		label := i18n.T("chair.start_item", i.Number)
 		start := widget.NewButton(label, widget.ButtonFilled, s.itemAction(label, i, true, meeting.Running)).
@@ -129,24 +143,24 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 		add(label, widget.ButtonTinted, icons.Pause, s.itemAction(label, i, true, meeting.Suspended))
 	}
 
-	if i.State == meeting.Running || i.State == meeting.Suspended {
+	if m.state == meeting.Running || m.state == meeting.Suspended {
 		label := i18n.T("chair.end_item", i.Number)
 		add(label, widget.ButtonTinted, icons.Check, s.itemAction(label, i, i.IsCurrent, meeting.Done))
 	}
 
-	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
+	if m.state == meeting.Postponed || m.state == meeting.Withdrawn {
 		add(i18n.T("chair.hold_after_all"), widget.ButtonTinted, icons.CornerUpLeft, func() {
-			s.closePagesAndShowResult(s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: meeting.Waiting}))
+			s.closePagesAndShowResult(s.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: meeting.Waiting}))
 		})
 	}
 
-	if v.Phase != meeting.Closed && i.State != meeting.Done {
-		if i.State != meeting.Postponed {
+	if m.phase != meeting.Closed && m.state != meeting.Done {
+		if m.state != meeting.Postponed {
 			add(i18n.T("chair.postpone"), widget.ButtonTinted, icons.Calendar, func() {
 				s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.postpone"), meeting.Postponed)
 			})
 		}
-		if i.State != meeting.Withdrawn {
+		if m.state != meeting.Withdrawn {
 			add(i18n.T("chair.withdraw"), widget.ButtonDestructive, icons.X, func() {
 				s.askReasonToPostponeOrWithdraw(i, i18n.T("chair.withdraw"), meeting.Withdrawn)
 			})
@@ -163,7 +177,7 @@ func (s *Screen) itemAction(label string, i agenda.ItemRow, leavesRunningItem bo
 		if to == meeting.Running && i.State == meeting.Suspended && !s.view.IsItemSettled {
 			cmd.Previous = meeting.Suspended // going back interrupts the running item
 		}
-		s.closePagesAndShowResult(s.services.Chair.SubmitWithUndo(s.meetingID, cmd))
+		s.closePagesAndShowResult(s.Chair.SubmitWithUndo(s.meetingID, cmd))
 	}
 	if !leavesRunningItem {
 		return do
@@ -176,7 +190,7 @@ func (s *Screen) itemAction(label string, i agenda.ItemRow, leavesRunningItem bo
 // the command is refused, the form keeps the typed reason.
 func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string, to meeting.ItemState) {
 	field := input.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
-	typed := pane.NewDraft(s.shell.Drafts, "reason/"+s.meetingID+"/"+string(i.ID), field)
+	typed := pane.NewDraft(s.Drafts, "reason/"+s.meetingID+"/"+string(i.ID), field)
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
 		if reason == "" {
@@ -189,7 +203,7 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 			return
 		}
 
-		if err := s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: to, Reason: reason}); err != nil {
+		if err := s.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: to, Reason: reason}); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return
 		}
@@ -214,7 +228,7 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 	}
 
 	page := pane.FormLayout(labelKey, s.closeTopPage, foot, objects...)
-	s.pageStack.Push(pane.Page{Object: page, InitialFocus: field.Focusable()})
+	s.pageStack.Push(&pane.Page{Object: page, Focus: field.Focusable()})
 }
 
 // canChooseActingSecretaries reports whether the user may choose which secretaries act for the chair.
@@ -222,13 +236,26 @@ func canChooseActingSecretaries(v chair.ConsoleView) bool {
 	return v.IsChair && v.RepresentedChairName == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
 }
 
+type actingSecretariesModel struct {
+	secretaries []device.PersonRow
+	acting      []meeting.PersonID
+}
+
+func (s *Screen) openActingSecretaries() {
+	var m actingSecretariesModel
+	s.pushSection(i18n.T("chair.secretaries"), func() (any, bool) {
+		m = actingSecretariesModel{secretaries: s.view.Secretaries, acting: s.view.ActingSecretaries}
+		return m, canChooseActingSecretaries(s.view)
+	}, func() fyne.CanvasObject { return s.buildActingSecretaryList(m) })
+}
+
 // buildActingSecretaryList lists the secretaries, each with a switch that lets them act for the chair.
-func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
+func (s *Screen) buildActingSecretaryList(m actingSecretariesModel) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.secretaries_help"), widget.StyleSecondary)}
-	for _, p := range s.view.Secretaries {
-		on := slices.Contains(s.view.ActingSecretaries, p.ID)
+	for _, p := range m.secretaries {
+		on := slices.Contains(m.acting, p.ID)
 		choice := input.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
-			s.shell.ShowCommandResult(s.submit(meeting.AllowActing{Person: p.ID, On: i == 1}))
+			s.Shell.ShowCommandResult(s.submit(meeting.AllowActing{Person: p.ID, On: i == 1}))
 		})
 		objects = append(objects, widget.Divider(), widget.NewWrappingRow(theme.Gap,
 			widget.NewText(i18n.JoinWithDots(p.Name, p.Position), widget.StyleBody), choice))
@@ -239,7 +266,7 @@ func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 
 func (s *Screen) confirmEndSitting() {
 	if item, ok := s.findItem(s.view.Waiting.CountedItem); ok {
-		s.shell.Confirm(widget.Confirmation{
+		s.Shell.Confirm(widget.Confirmation{
 			Title:    i18n.T("chair.count_first", item.Number),
 			HelpText: i18n.Refusal(string(meeting.TallyMissing)),
 			YesLabel: i18n.T("agenda.item", item.Number),
@@ -261,24 +288,24 @@ func (s *Screen) confirmEndSitting() {
 		ask.HelpText = i18n.T("chair.end_sitting_and_item", item.Number)
 	}
 
-	s.shell.Confirm(s.withWaitingPeople(ask), func() {
+	s.Shell.Confirm(s.withWaitingPeople(ask), func() {
 		var err error
 		if isSettled {
-			err = s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: item.ID, To: meeting.Done})
+			err = s.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: item.ID, To: meeting.Done})
 		}
-		s.closePagesAndShowResult(cmp.Or(err, s.services.Chair.SubmitForSitting(s.meetingID, meeting.EndSitting{})))
+		s.closePagesAndShowResult(cmp.Or(err, s.Chair.SubmitForSitting(s.meetingID, meeting.EndSitting{})))
 	})
 }
 
 func (s *Screen) confirmCloseMeeting() {
-	s.shell.Confirm(
+	s.Shell.Confirm(
 		s.withWaitingPeople(closeMeetingConfirmation(s.view.Items, s.view.Waiting.QuestionsElsewhere)),
-		func() { s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) },
+		func() { s.closePagesAndShowResult(s.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) },
 	)
 }
 
 func (s *Screen) presenterCandidates() []device.PersonRow {
-	return s.services.Chair.PresenterCandidates(s.meetingID)
+	return s.Chair.PresenterCandidates(s.meetingID)
 }
 
 func (s *Screen) pickPresenter() {
@@ -299,13 +326,13 @@ func (s *Screen) pickNewChair() {
 			return
 		}
 
-		s.shell.Confirm(
+		s.Shell.Confirm(
 			widget.Confirmation{
 				Title:    i18n.T("chair.hand_over_ask", s.view.ChairCandidates[at].Name),
 				YesLabel: i18n.T("chair.hand_over"),
 				NoLabel:  i18n.T("common.cancel"),
 			},
-			func() { s.closePagesAndShowResult(s.services.Chair.HandOverChair(s.meetingID, id)) },
+			func() { s.closePagesAndShowResult(s.Chair.HandOverChair(s.meetingID, id)) },
 		)
 	})
 }

@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/sitting/voteview"
 	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 const (
@@ -64,6 +65,17 @@ func newPanel(s *Screen) *panel {
 	return p
 }
 
+type panelModel struct {
+	caption, name string // see activity
+	clockLength   int    // the clock is updated in place, but a longer text needs a new layout
+	item          meeting.ItemID
+	queue         []speakers.WaitingSpeaker
+	canGiveFloor  bool
+	nextSpeaker   meeting.PersonID // the big button calls them, so their row has no button
+	rows          []widget.CardData
+	windowSize    fyne.Size
+}
+
 func (p *panel) refresh() {
 	s := p.screen
 	p.refreshClock()
@@ -82,18 +94,18 @@ func (p *panel) refresh() {
 		s.hideSheet() // the window has been turned
 	}
 
-	model := []any{
-		caption,
-		name,
-		len(p.clock.Text()),
-		queue.Item,
-		queue.Queue,
-		queue.CanGiveFloor,
-		s.view.NextStep.Person,
-		rows,
-		s.windowSize(),
+	m := panelModel{
+		caption:      caption,
+		name:         name,
+		clockLength:  len(p.clock.Text()),
+		item:         queue.Item,
+		queue:        queue.Queue,
+		canGiveFloor: queue.CanGiveFloor,
+		nextSpeaker:  s.view.NextStep.Person,
+		rows:         rows,
+		windowSize:   s.windowSize(),
 	}
-	if shown.RebuildIfChanged(model, p.build) {
+	if shown.RebuildIfChanged(m, func() fyne.CanvasObject { return p.build(m) }) {
 		p.scroll.Refresh()
 		if s.sheet != nil {
 			s.sheet.Refresh()
@@ -170,6 +182,13 @@ func (p *panel) showTime(vote voteview.Status, speaker speakers.Speaker, now tim
 	p.progress.Set(fraction, color)
 }
 
+type summaryModel struct {
+	line        string
+	clockLength int // see panelModel
+	entries     []WaitingEntry
+	windowSize  fyne.Size
+}
+
 // refreshSummary updates the summary, whose height depends only on the window.
 func (p *panel) refreshSummary(caption, name string) {
 	s := p.screen
@@ -181,20 +200,25 @@ func (p *panel) refreshSummary(caption, name string) {
 	waiting := s.view.Waiting
 	waiting.Meeting = s.meetingID
 	waiting.DraftConclusions = len(s.view.DraftConclusions) // also outside a sitting
-	entries := WaitingEntries(waiting, len(s.announcements))
+	m := summaryModel{
+		line:        line,
+		clockLength: len(p.clock.Text()),
+		entries:     WaitingEntries(waiting, len(s.announcements)),
+		windowSize:  s.windowSize(),
+	}
 
-	p.summary.RebuildIfChanged([]any{line, len(p.clock.Text()), entries, s.windowSize()}, func() fyne.CanvasObject {
-		open := NewWaitingBar(entries, p.openSheet)
+	p.summary.RebuildIfChanged(m, func() fyne.CanvasObject {
+		open := NewWaitingBar(m.entries, p.openSheet)
 		if open == nil {
 			open = widget.NewButton(i18n.T("waiting.nothing"), widget.ButtonPlain, p.openSheet).WithIcon(icons.ChevronUp)
 		}
-		if s.windowSize().Height < theme.Scaled(minHeightForSummaryLine) || s.shell.IsTinyWidth() {
+		if m.windowSize.Height < theme.Scaled(minHeightForSummaryLine) || s.Shell.IsTinyWidth() {
 			return open
 		}
 
 		return widget.WithPadding(8, 4, widget.Column(
 			4,
-			widget.Row(8, 0, widget.NewText(line, widget.Style{MaxLines: 1}), p.summaryClock),
+			widget.Row(8, 0, widget.NewText(m.line, widget.Style{MaxLines: 1}), p.summaryClock),
 			open,
 		))
 	})
@@ -204,19 +228,19 @@ func (p *panel) openSheet() { p.screen.showSheet(p.inSheet.Object()) }
 
 // build lists as many of the queue as leave room for all the other rows. The height is fixed: the queue grows down from
 // the top and the rows grow up from the bottom, so that an arrival moves nothing.
-func (p *panel) build() fyne.CanvasObject {
+func (p *panel) build(m panelModel) fyne.CanvasObject {
 	s := p.screen
 	cards := widget.Column(panelPadding, p.arrangeRows()...)
 	width := theme.Scaled(panelWidth() - 2*panelPadding)
 
-	height := s.windowSize().Height - theme.Scaled(headerHeight+2*panelPadding+1) - s.footer.height()
+	height := m.windowSize.Height - theme.Scaled(headerHeight+2*panelPadding+1) - s.footer.height()
 	if !s.hasSidePanel() {
-		width = widget.NewSheet(widget.Column(0)).ContentWidth(s.windowSize())
+		width = widget.NewSheet(widget.Column(0)).ContentWidth(m.windowSize)
 		height = min(height, theme.Scaled(sheetHeight))
 	}
 
-	for count := min(len(s.floor.View().Queue), maxQueueRows); ; count-- {
-		top := widget.Column(panelPadding, p.buildActivity(), p.buildQueue(count))
+	for count := min(len(m.queue), maxQueueRows); ; count-- {
+		top := widget.Column(panelPadding, p.buildActivity(m), p.buildQueue(m, count))
 		free := height - widget.HeightFor(top, width) - widget.HeightFor(cards, width)
 		if gap := theme.Scaled(panelPadding); count == 0 || free >= gap {
 			space := render.NewRect()
@@ -247,22 +271,21 @@ func (p *panel) arrangeRows() (cards []fyne.CanvasObject) {
 	return cards
 }
 
-func (p *panel) buildActivity() fyne.CanvasObject {
-	caption, name := p.activity()
-	who := widget.Column(0, widget.NewText(caption, widget.StyleSecondary), widget.NewText(name, widget.StyleCardTitle))
+func (p *panel) buildActivity(m panelModel) fyne.CanvasObject {
+	who := widget.Column(0, widget.NewText(m.caption, widget.StyleSecondary), widget.NewText(m.name, widget.StyleCardTitle))
 	content := widget.Column(8, widget.Row(8, 0, who, p.clock), p.progress)
 	card := widget.NewTightPanel(widget.WithPadding(12, 10, content))
-	card.Hidden = p.screen.floor.View().Item == "" && p.screen.hasSidePanel()
+	card.Hidden = m.item == "" && p.screen.hasSidePanel()
 	return card
 }
 
-func (p *panel) buildQueue(count int) fyne.CanvasObject {
+func (p *panel) buildQueue(m panelModel, count int) fyne.CanvasObject {
 	s := p.screen
 	v := p.screen.floor.View()
 	heading := widget.CardData{Title: i18n.T("floor.waiting", v.QueueLength), Compact: true, ShowChevron: true}
 
 	rows := []fyne.CanvasObject{widget.NewCard(heading, s.closingSheet(s.openQueue))}
-	for i, w := range v.Queue[:count] {
+	for i, w := range m.queue[:count] {
 		const maxDetailRunes = 22 // one line beside the button
 		detail := cmp.Or(w.Topic, w.FullPosition())
 		if w.Kind != floor.NewPoint {
@@ -277,7 +300,7 @@ func (p *panel) buildQueue(count int) fyne.CanvasObject {
 		}
 
 		row := widget.Row(0, 0, widget.NewCard(data, s.closingSheet(func() { s.floor.OpenWaitingSpeaker(w.ID, w.Kind) })))
-		call := chair.Step{Kind: chair.StepCallSpeaker, Item: v.Item, Person: w.ID, Enabled: w.ID != v.Speaker.ID}
+		call := chair.Step{Kind: chair.StepCallSpeaker, Item: m.item, Person: w.ID, Enabled: w.ID != v.Speaker.ID}
 		p.callButtons[i].set(call, i18n.T("chair.call_short"))
 
 		if !call.Is(s.view.NextStep) || !s.hasSidePanel() {
@@ -288,6 +311,6 @@ func (p *panel) buildQueue(count int) fyne.CanvasObject {
 	}
 
 	queue := widget.NewTightPanel(widget.Column(0, rows...))
-	queue.Hidden = !v.CanGiveFloor
+	queue.Hidden = !m.canGiveFloor
 	return queue
 }

@@ -6,6 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
@@ -38,29 +40,39 @@ func projectorModeLabel(mode meeting.ProjectorView) string {
 	return ""
 }
 
+type projectorModel struct {
+	mode                    meeting.ProjectorView
+	hasSeats, hasConclusion bool
+	presenting              agenda.PresentationView
+	followers               session.FollowerCounts
+	description             string // of what the projector shows
+}
+
 // pickProjectorMode opens a page for choosing what the projector shows.
 func (s *Screen) pickProjectorMode() {
+	var m projectorModel
 	s.pushPage(func() (any, bool) {
 		v := s.view
-		return []any{
-			v.ProjectorMode,
-			v.HasSeats,
-			s.currentConclusion().Revision > 0,
-			v.Presenting,
-			v.Followers,
-			s.projectorText(),
-		}, v.CanSetProjectorMode
+		m = projectorModel{
+			mode:          v.ProjectorMode,
+			hasSeats:      v.HasSeats,
+			hasConclusion: s.currentConclusion().Revision > 0,
+			presenting:    v.Presenting,
+			followers:     v.Followers,
+			description:   s.projectorText(),
+		}
+		return m, v.CanSetProjectorMode
 	}, func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{s.buildPresentationPanel()}
+		objects := []fyne.CanvasObject{s.buildPresentationPanel(m)}
 		for _, c := range projectorModeOptions {
-			lacksSeats := c.show == meeting.ProjectorSeats && !s.view.HasSeats
-			lacksConclusion := c.show == meeting.ProjectorConclusion && s.currentConclusion().Revision == 0
+			lacksSeats := c.show == meeting.ProjectorSeats && !m.hasSeats
+			lacksConclusion := c.show == meeting.ProjectorConclusion && !m.hasConclusion
 			if lacksSeats || lacksConclusion {
 				continue
 			}
 
 			data := widget.CardData{Badge: widget.Badge{Icon: c.icon}, Title: i18n.T(c.key)}
-			if c.show == s.view.ProjectorMode {
+			if c.show == m.mode {
 				data.Badge.Icon = icons.Check
 			}
 
@@ -96,7 +108,7 @@ func (s *Screen) pickBreakLength() {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.pause_help"), widget.StyleSecondary)}
 		offer := func(icon icons.Name, title string, until time.Time) {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() {
-				s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.PauseSitting{Until: until}))
+				s.closePagesAndShowResult(s.Chair.SubmitForSitting(s.meetingID, meeting.PauseSitting{Until: until}))
 			}))
 		}
 

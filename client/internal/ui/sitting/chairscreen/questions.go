@@ -16,12 +16,6 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// questionActions is the part of the speaker service that the list of questions uses.
-type questionActions interface {
-	Questions(meetingID string) speakers.QuestionsView
-	StartAnsweringQuestion(meetingID string, q floor.QuestionID) error
-}
-
 // maxQuestionPreviewRunes limits the question text in the list. The question's page shows the full text.
 const maxQuestionPreviewRunes = 110
 
@@ -63,16 +57,21 @@ func (c *floorSection) QuestionBeingAnswered() (origin, text string) {
 	return origin, text
 }
 
+type questionsModel struct {
+	view         speakers.QuestionsView
+	canGiveFloor bool
+}
+
 // buildQuestions lists the unanswered questions.
-func (c *floorSection) buildQuestions() fyne.CanvasObject {
-	if len(c.questionsView.Rows) == 0 || !c.view.CanGiveFloor {
+func (c *floorSection) buildQuestions(m questionsModel) fyne.CanvasObject {
+	if len(m.view.Rows) == 0 || !m.canGiveFloor {
 		return nil
 	}
 
 	out := []fyne.CanvasObject{
-		widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
+		widget.NewText(i18n.T("question.waiting", len(m.view.Rows)), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
 	}
-	for _, q := range c.questionsView.Rows {
+	for _, q := range m.view.Rows {
 		data := widget.CardData{
 			Title:       questionPreviewText(q.Text),
 			Subtitle:    questionOrigin(q),

@@ -9,9 +9,9 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/chair"
 	"phonghop/client/internal/feature/sitting/requests"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -22,19 +22,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Links opens the screens of other packages.
-type Links struct {
-	OpenAttendance  func(meetingID string)
-	OpenOfficialTab func(meetingID string)
-	OpenConclusion  func(meetingID string, item meeting.ItemID)
-	OpenDocument    func(meetingID string, document agenda.DocumentRow)
-}
-
-// Screen is the console for one meeting. It implements readerscreen.Console. Use it only on the main goroutine.
+// Screen is the console for one meeting. It surrounds the reader's page, in place of its bars. Use it only on the main goroutine.
 type Screen struct {
-	shell     *shell.Shell
-	services  Services
-	links     Links
+	shell.Env
 	meetingID string
 	pageStack *pane.Stack // the window's
 
@@ -56,35 +46,38 @@ type Screen struct {
 	sheet               *widget.Dialog // the last one shown, or nil
 }
 
-// New creates the console for a meeting. The controller must already be subscribed to that meeting.
-func New(sh *shell.Shell, services Services, links Links, meetingID string) *Screen {
+// New creates the console for a meeting. The device must already be subscribed to that meeting.
+func New(env shell.Env, meetingID string) *Screen {
 	s := &Screen{
-		shell:       sh,
-		services:    services,
-		links:       links,
+		Env:         env,
 		meetingID:   meetingID,
-		pageStack:   sh.Host.Stack,
-		floor:       newFloorSection(services.Speakers, services.Commands, meetingID, sh.ShowCommandResult),
-		votes:       voteview.NewChairPanel(services.Votes, services.Commands, sh.Drafts, meetingID, sh.Host.Save),
-		scriptPanel: scriptview.NewPanel(services.Scripts, services.Commands, sh.Drafts),
+		pageStack:   env.Shell.Host.Stack,
+		floor:       newFloorSection(env, meetingID),
+		votes:       voteview.NewChairPanel(env, meetingID),
+		scriptPanel: scriptview.NewPanel(env),
 		header:      pane.NewComponent(),
 		placeholder: pane.NewComponent(),
 		timeChip:    widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock),
 	}
 
-	s.panel, s.footer = newPanel(s), newFooter(s)
-	s.floor.Attach(s.pageStack)
-	s.votes.Attach(s.pageStack)
-	s.scriptPanel.Attach(s.pageStack)
+	s.panel = newPanel(s)
+	s.footer = newFooter(s)
 
 	return s
 }
 
-// Refresh implements readerscreen.Console. It rebuilds only the parts that have changed.
+func (s *Screen) submit(cmd meeting.Command) error { return s.Device.Submit(s.meetingID, cmd) }
+
+type placeholderModel struct {
+	icon        icons.Name
+	title, help string
+}
+
+// Refresh rebuilds the parts that have changed, without touching the page. It returns false if the user may no longer use the console.
 func (s *Screen) Refresh() bool {
 	before := s.view
-	s.view = s.services.Chair.ConsoleView(s.meetingID)
-	s.announcements = s.services.Announcements.Announcements(s.meetingID)
+	s.view = s.Chair.ConsoleView(s.meetingID)
+	s.announcements = s.Requests.Announcements(s.meetingID)
 	s.announceIfCounted()
 	s.floor.Refresh()
 	s.votes.Refresh()
@@ -99,13 +92,14 @@ func (s *Screen) Refresh() bool {
 	s.refreshHeader()
 	s.footer.refresh()
 	s.panel.refresh()
-	icon, title, help := s.placeholderContent()
-	s.placeholder.RebuildIfChanged([]any{title, help}, func() fyne.CanvasObject {
-		return widget.EmptyState(icon, title, help, s.officialTabButton())
+	var m placeholderModel
+	m.icon, m.title, m.help = s.placeholderContent()
+	s.placeholder.RebuildIfChanged(m, func() fyne.CanvasObject {
+		return widget.EmptyState(m.icon, m.title, m.help, s.officialTabButton())
 	})
 
-	if s.view.Status.ConnState == session.ConnLive || s.shell.IsBallotOpen() { // the ballot has its own notice
-		s.shell.HideToastWithText(i18n.T("chair.offline"))
+	if s.view.Status.ConnState == session.ConnLive || s.Shell.IsBallotOpen() { // the ballot has its own notice
+		s.Shell.HideToastWithText(i18n.T("chair.offline"))
 	}
 
 	s.showMessages(before)
@@ -114,13 +108,14 @@ func (s *Screen) Refresh() bool {
 
 // officialTabButton returns the next step after the close of the meeting, or nil.
 func (s *Screen) officialTabButton() *widget.Button {
-	if s.view.Phase != meeting.Closed || s.view.CancellationReason != "" || s.shell.Options.SaveFile == nil {
+	if s.view.Phase != meeting.Closed || s.view.CancellationReason != "" {
 		return nil
 	}
-	return widget.NewButton(i18n.T("official.title"), widget.ButtonFilled, func() { s.links.OpenOfficialTab(s.meetingID) })
+	open := func() { s.Shell.Go(route.OfficialDocuments{Meeting: s.meetingID}) }
+	return widget.NewButton(i18n.T("official.title"), widget.ButtonFilled, open)
 }
 
-// Frame implements readerscreen.Console.
+// Frame returns the whole screen around the page area.
 func (s *Screen) Frame(page fyne.CanvasObject) fyne.CanvasObject {
 	bottom := s.footer.content.Object()
 	if s.hasSidePanel() {
@@ -132,18 +127,18 @@ func (s *Screen) Frame(page fyne.CanvasObject) fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(s.header.Object(), page, bar)
 }
 
-// Placeholder implements readerscreen.Console.
+// Placeholder returns what the page area shows while there is no page.
 func (s *Screen) Placeholder() fyne.CanvasObject { return s.placeholder.Object() }
 
-// Close implements readerscreen.Console.
+// Close ignores later replies of the server.
 func (s *Screen) Close() {
 	s.votes.Close()
-	if !s.shell.IsClosed() {
+	if !s.Shell.IsClosed() {
 		s.hideSheet()
 	}
 }
 
-func (s *Screen) windowSize() fyne.Size { return s.shell.Window.Canvas().Size() }
+func (s *Screen) windowSize() fyne.Size { return s.Shell.Window.Canvas().Size() }
 
 func (s *Screen) hasSidePanel() bool {
 	size := s.windowSize()
@@ -153,7 +148,7 @@ func (s *Screen) hasSidePanel() bool {
 func (s *Screen) showSheet(content fyne.CanvasObject) {
 	closeButton := widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, s.hideSheet)
 	s.sheet = widget.NewSheet(widget.Column(8, content, closeButton))
-	s.sheet.ShowOn(s.shell.Window.Canvas())
+	s.sheet.ShowOn(s.Shell.Window.Canvas())
 }
 
 func (s *Screen) hideSheet() {
@@ -168,7 +163,7 @@ func (s *Screen) closingSheet(action func()) func() {
 	return func() {
 		s.hideSheet()
 		action()
-		s.shell.Refresh()
+		s.Shell.Refresh()
 	}
 }
 
@@ -180,26 +175,26 @@ func (s *Screen) showMessages(before chair.ConsoleView) {
 
 	switch v := s.view; {
 	case v.SecretaryActingWithoutConsent.ID != "" && before.SecretaryActingWithoutConsent.ID == "":
-		s.shell.ShowToast(i18n.T("chair.covered_by", v.SecretaryActingWithoutConsent.Name))
+		s.Shell.ShowToast(i18n.T("chair.covered_by", v.SecretaryActingWithoutConsent.Name))
 	case !before.Exists: // the first view is not a change
 	case v.ItemToReturnTo.ID != "" && v.ItemToReturnTo != before.ItemToReturnTo && s.undoOfferedIn == "":
 		s.undoOfferedIn = v.CurrentItem
-		s.shell.ShowSuccessWithAction(i18n.T("chair.left_item", v.ItemToReturnTo.Number), i18n.T("chair.undo"), s.returnToItem)
+		s.Shell.ShowSuccessWithAction(i18n.T("chair.left_item", v.ItemToReturnTo.Number), i18n.T("chair.undo"), s.returnToItem)
 	case v.CanUndoSittingOpening && !before.CanUndoSittingOpening:
-		s.shell.ShowSuccessWithAction(i18n.T("chair.opened"), i18n.T("chair.undo"), s.undoOpening)
-	case v.Status.ConnState == session.ConnOffline && before.Status.ConnState != session.ConnOffline && !s.shell.IsBallotOpen():
-		s.shell.ShowToast(i18n.T("chair.offline"))
+		s.Shell.ShowSuccessWithAction(i18n.T("chair.opened"), i18n.T("chair.undo"), s.undoOpening)
+	case v.Status.ConnState == session.ConnOffline && before.Status.ConnState != session.ConnOffline && !s.Shell.IsBallotOpen():
+		s.Shell.ShowToast(i18n.T("chair.offline"))
 	case before.CanUndoSittingOpening && !v.CanUndoSittingOpening, before.ItemToReturnTo.ID != "" && v.ItemToReturnTo.ID == "":
-		s.shell.HideToastWithAction() // it offers an undo that is no longer possible
+		s.Shell.HideToastWithAction() // it offers an undo that is no longer possible
 	}
 }
 
 func (s *Screen) returnToItem() {
-	s.confirmLeavingItem(i18n.T("chair.undo"), func() { s.shell.ShowCommandResult(s.services.Chair.ReturnToItem(s.meetingID)) })
+	s.confirmLeavingItem(i18n.T("chair.undo"), func() { s.Shell.ShowCommandResult(s.Chair.ReturnToItem(s.meetingID)) })
 }
 
 func (s *Screen) undoOpening() {
-	s.shell.ShowCommandResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.EndSitting{Undo: true}))
+	s.Shell.ShowCommandResult(s.Chair.SubmitForSitting(s.meetingID, meeting.EndSitting{Undo: true}))
 }
 
 func wholeMinutes(d time.Duration) int { return int(d / time.Minute) }

@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/sitting/chair"
 	"phonghop/client/internal/feature/sitting/rollcall"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -39,32 +40,32 @@ func (b *stepButton) set(step chair.Step, label string) {
 
 // runStep performs a step, after a confirmation if it needs one.
 func (s *Screen) runStep(st chair.Step) {
-	do := func() { s.shell.ShowCommandResult(s.services.Chair.PerformStep(s.meetingID, st)) }
+	do := func() { s.Shell.ShowCommandResult(s.Chair.PerformStep(s.meetingID, st)) }
 	switch voteQuestion, asksAboutVote := s.votes.StepConfirmation(st.Vote); {
 	case st.Kind == chair.StepCallSpeaker:
-		s.shell.ShowCommandResult(s.services.Speakers.GiveFloor(s.meetingID, st.Person, false))
+		s.Shell.ShowCommandResult(s.Speakers.GiveFloor(s.meetingID, st.Person, false))
 	case st.Kind == chair.StepEndSpeech:
-		s.shell.ShowCommandResult(s.services.Speakers.EndSpeech(s.meetingID, st.Person))
+		s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, st.Person))
 	case st.Kind == chair.StepChooseQuestion:
 		s.openQuestions()
 	case st.Kind == chair.StepEnterTally:
 		s.openTally()
 	case st.Kind == chair.StepReviewConclusion:
-		s.links.OpenConclusion(s.meetingID, st.Item)
+		s.Shell.Go(route.Conclusion{Meeting: s.meetingID, Item: st.Item})
 	case st.Kind == chair.StepOpenSitting && !s.view.OpeningQuorum.IsMet():
-		s.shell.Confirm(noQuorumConfirmation(s.view.OpeningQuorum), do)
+		s.Shell.Confirm(noQuorumConfirmation(s.view.OpeningQuorum), do)
 		// This also starts the roll call soon after a sitting. If it is refused, the opening still records the chair.
-		_ = s.services.Commands.Submit(s.meetingID, meeting.RecordPresence{As: attendance.Present})
+		_ = s.Device.Submit(s.meetingID, meeting.RecordPresence{As: attendance.Present})
 	case st.Kind == chair.StepCloseVote && s.view.Status.ConnState.IsDisconnected():
-		s.shell.ShowCommandResult(device.ErrCloseVoteOffline) // at once, instead of after the confirmation
+		s.Shell.ShowCommandResult(device.ErrCloseVoteOffline) // at once, instead of after the confirmation
 	case asksAboutVote && st.Kind == chair.StepCloseVote:
 		s.confirmClosingVote(voteQuestion, st)
 	case asksAboutVote:
-		s.shell.Confirm(voteQuestion, do)
+		s.Shell.Confirm(voteQuestion, do)
 	case st.Kind == chair.StepNextItem || st.Kind == chair.StepEndLastItem:
 		s.confirmLeavingItem(nextStepButtonLabel(st), do)
 	case st.NeedsConfirmation:
-		s.shell.Confirm(s.stepConfirmation(st), do)
+		s.Shell.Confirm(s.stepConfirmation(st), do)
 	default:
 		do()
 	}
@@ -89,11 +90,11 @@ func (s *Screen) confirmClosingVote(q widget.Confirmation, st chair.Step) {
 	button := func(label string, kind widget.ButtonKind, announces bool) fyne.CanvasObject {
 		b := widget.NewButton("", kind, func() {
 			dialog.Hide()
-			err := s.services.Chair.PerformStep(s.meetingID, st)
+			err := s.Chair.PerformStep(s.meetingID, st)
 			if err == nil && announces {
 				s.voteToAnnounce = st.Vote
 			}
-			s.shell.ShowCommandResult(err)
+			s.Shell.ShowCommandResult(err)
 		}).WithDoubleTapGuard()
 		b.SetLabel(label)
 		return b
@@ -101,7 +102,7 @@ func (s *Screen) confirmClosingVote(q widget.Confirmation, st chair.Step) {
 
 	dialog.WithFooter(widget.NewButton(q.NoLabel, widget.ButtonPlain, dialog.Hide), button(q.YesLabel, widget.ButtonTinted, false),
 		button(i18n.T("vote.chair.close_and_announce"), widget.ButtonFilled, true))
-	dialog.ShowOn(s.shell.Window.Canvas())
+	dialog.ShowOn(s.Shell.Window.Canvas())
 }
 
 // announceIfCounted announces voteToAnnounce. It gives up if the vote stays open, the sitting moves on or the connection
@@ -116,7 +117,7 @@ func (s *Screen) announceIfCounted() {
 		s.voteToAnnounce = ""
 	case st.Kind == chair.StepAnnounceResult && st.Enabled:
 		s.voteToAnnounce = ""
-		s.shell.ShowErrorToast(s.services.Chair.PerformStep(s.meetingID, st))
+		s.Shell.ShowErrorToast(s.Chair.PerformStep(s.meetingID, st))
 	}
 }
 

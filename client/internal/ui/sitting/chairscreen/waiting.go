@@ -7,6 +7,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/chair"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
@@ -76,7 +77,7 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	add(vote.HasVacantSeats, true, icons.RefreshCw, i18n.T("vote.chair.next_round"), func() {
 		s.votes.OpenVotePage(cmp.Or(s.voteStatus().Announced, s.voteStatus().Vote))
 	})
-	script, _ := s.services.Scripts.Script(s.meetingID, v.CurrentItem)
+	script, _ := s.Chair.Script(s.meetingID, v.CurrentItem)
 	add(script != "", false, icons.ScrollText, i18n.T("script.title"), func() {
 		item, _ := s.currentItem()
 		s.scriptPanel.OpenWholeText(s.meetingID, item)
@@ -84,7 +85,7 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	text, label, action := s.chairRole()
 
 	add(action != nil, v.SecretaryActingWithoutConsent.ID != "", icons.UserCheck, text, func() {
-		s.shell.Confirm(widget.Confirmation{
+		s.Shell.Confirm(widget.Confirmation{
 			Title:    label + "?",
 			HelpText: text,
 			YesLabel: label,
@@ -118,7 +119,7 @@ func (s *Screen) openDraftConclusions() {
 		items = append(items, widget.MenuItem{
 			Icon:  icons.FilePenLine,
 			Label: briefItemName(item),
-			Run:   func() { s.links.OpenConclusion(s.meetingID, id) },
+			Run:   func() { s.Shell.Go(route.Conclusion{Meeting: s.meetingID, Item: id}) },
 		})
 	}
 
@@ -127,7 +128,7 @@ func (s *Screen) openDraftConclusions() {
 		return
 	}
 
-	widget.ShowMenu(s.shell.Window.Canvas(), items...)
+	widget.ShowMenu(s.Shell.Window.Canvas(), items...)
 }
 
 func (s *Screen) openQueue() {
@@ -165,14 +166,14 @@ func (s *Screen) openAnnouncement() {
 	}
 
 	n := s.announcements[0]
-	s.shell.Confirm(widget.Confirmation{
+	s.Shell.Confirm(widget.Confirmation{
 		Title:    i18n.T("announcement.heading"),
 		HelpText: display.AnnouncementText(n),
 		YesLabel: i18n.T("announcement.read"),
 		NoLabel:  i18n.T("common.close"),
 	}, func() {
-		s.services.Announcements.DismissAnnouncement(s.meetingID, n.ID)
-		s.shell.Update()
+		s.Requests.DismissAnnouncement(s.meetingID, n.ID)
+		s.Shell.Update()
 	})
 }
 
@@ -208,7 +209,7 @@ func (s *Screen) confirmLeavingItem(action string, leave func()) {
 		leave()
 		return
 	}
-	s.shell.Confirm(s.withWaitingPeople(widget.Confirmation{Title: action + "?", YesLabel: action, NoLabel: i18n.T("waiting.stay")}), leave)
+	s.Shell.Confirm(s.withWaitingPeople(widget.Confirmation{Title: action + "?", YesLabel: action, NoLabel: i18n.T("waiting.stay")}), leave)
 }
 
 // includesRunningItem reports whether the item is running or is the parent of the running item.

@@ -9,12 +9,14 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/conclusions"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/taps"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/office/taskscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
@@ -22,11 +24,11 @@ import (
 // ConclusionCard returns the card for the conclusion of an agenda item, or nil. A user who may write the conclusion
 // gets the card even if none exists yet: while the item is under discussion, and once the meeting is closed if the item
 // was discussed.
-func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject {
+func ConclusionCard(env shell.Env, meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject {
 	conclusion := i.Conclusion
 	wasDiscussed := i.State == meeting.Done || i.UsedTime > 0
 	isDue := i.IsCurrent || (meetingClosed && wasDiscussed)
-	if conclusion.Revision == 0 && !(isDue && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
+	if conclusion.Revision == 0 && !(isDue && env.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
 		return nil
 	}
 
@@ -43,13 +45,15 @@ func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow, meetingClosed 
 		}
 	}
 
-	return widget.NewCard(data, func() { a.OpenConclusion(meetingID, i.ID) })
+	return widget.NewCard(data, func() { env.Shell.Go(route.Conclusion{Meeting: meetingID, Item: i.ID}) })
 }
 
-// OpenConclusion shows the conclusion of an item. If there is none and the user may write one, it opens the editor.
-func (a *Area) OpenConclusion(meetingID string, item meeting.ItemID) {
-	v := &conclusionPage{Area: a, meetingID: meetingID, item: item, scroll: pane.NewScroll()}
-	a.Shell.Push(v)
+var _ = shell.Handle(openConclusion)
+
+// openConclusion shows the conclusion of an item. If there is none and the user may write one, it opens the editor.
+func openConclusion(env shell.Env, r route.Conclusion) {
+	v := &conclusionPage{Env: env, meetingID: r.Meeting, item: r.Item, scroll: pane.NewScroll()}
+	env.Shell.Push(v)
 	if v.conclusionView.CanWrite && v.conclusionView.Item.Conclusion.Revision == 0 {
 		v.openEditor()
 	}
@@ -57,8 +61,8 @@ func (a *Area) OpenConclusion(meetingID string, item meeting.ItemID) {
 
 // conclusionPage is the screen for reading, projecting and approving the conclusion of an item.
 type conclusionPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	meetingID      string
 	item           meeting.ItemID
 	conclusionView conclusions.View
@@ -78,7 +82,6 @@ type conclusionModel struct {
 	View     conclusions.View
 	Tasks    any
 	HasDraft bool
-	Language i18n.Language
 }
 
 func (v *conclusionPage) Model() any {
@@ -92,14 +95,14 @@ func (v *conclusionPage) Model() any {
 	m.Item.UsedTime = 0
 	m.Item.ExceedsPlannedTime = false
 	m.Item.Documents = nil
-	v.tasks = v.TaskSection(v.meetingID, v.item, m.Item.Conclusion.Revision)
+	v.tasks = taskscreen.ConclusionSection(v.Env, v.meetingID, v.item, m.Item.Conclusion.Revision)
 
-	return conclusionModel{View: m, Tasks: v.tasks.Model, HasDraft: v.hasDraft(), Language: i18n.CurrentLanguage()}
+	return conclusionModel{View: m, Tasks: v.tasks.Model, HasDraft: v.hasDraft()}
 }
 
 // hasDraft reports whether this device has an unsaved draft of the conclusion.
 func (v *conclusionPage) hasDraft() bool {
-	return v.Shell.Drafts.LoadDraft(conclusionDraftKey(v.meetingID, v.item)) != ""
+	return v.Drafts.LoadDraft(conclusionDraftKey(v.meetingID, v.item)) != ""
 }
 
 func conclusionDraftKey(meetingID string, item meeting.ItemID) string {
@@ -208,7 +211,7 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 			if taps.Made().Sub(v.revisedAt) < widget.DoubleTapGuardDelay {
 				return // the tap was meant for the previous text
 			}
-			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ApproveConclusion{Item: v.item, Number: number}))
+			v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.ApproveConclusion{Item: v.item, Number: number}))
 		})
 	}
 
@@ -230,7 +233,7 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 			show = meeting.ProjectorAuto
 		}
 		add(key, icons.Presentation, func() {
-			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetProjectorView{Show: show}))
+			v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.SetProjectorView{Show: show}))
 		})
 	}
 
@@ -238,17 +241,17 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 }
 
 func (v *conclusionPage) openEditor() {
-	w := &conclusionEditor{conclusionForm: v.newConclusionForm(v.meetingID, v.item, v.Shell.Pop)}
-	w.Field.OnChanged = func(string) { v.editorEdits++ }
+	w := &conclusionEditor{conclusionForm: newConclusionForm(v.Env, v.meetingID, v.item, v.Shell.Pop)}
+	w.Field.OnChanged = func(string) { shell.State[editorEdits](v.Shell).count++ }
 	v.Shell.Push(w)
 	v.Shell.Window.Canvas().Focus(w.Field.Focusable())
 }
 
 // UnsavedConclusions returns the items whose conclusion has a different text in a draft on this device, and can still be saved.
-func (a *Area) UnsavedConclusions(meetingID string) (out []agenda.ItemRow) {
-	for _, item := range a.Minutes.NoteTargets(meetingID) {
-		if text := pane.DraftText(a.Shell.Drafts, conclusionDraftKey(meetingID, item.ID)); text != "" {
-			if v := a.Conclusions.Conclusion(meetingID, item.ID); v.CanWrite && text != v.Item.Conclusion.Text {
+func UnsavedConclusions(env shell.Env, meetingID string) (out []agenda.ItemRow) {
+	for _, item := range env.Minutes.NoteTargets(meetingID) {
+		if text := pane.DraftText(env.Drafts, conclusionDraftKey(meetingID, item.ID)); text != "" {
+			if v := env.Conclusions.Conclusion(meetingID, item.ID); v.CanWrite && text != v.Item.Conclusion.Text {
 				out = append(out, v.Item)
 			}
 		}

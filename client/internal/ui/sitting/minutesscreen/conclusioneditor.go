@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/conclusions"
 	"phonghop/client/internal/feature/sitting/minutes"
@@ -22,7 +23,7 @@ import (
 // field, and tapping an entry inserts its text. The list is redrawn without the field, so the cursor stays in place.
 type conclusionForm struct {
 	shell.TextFieldWithDraft
-	*Area
+	shell.Env
 	meetingID       string
 	item            meeting.ItemID
 	original        agenda.Conclusion // when editing began
@@ -31,7 +32,7 @@ type conclusionForm struct {
 	conflictBanner  *pane.Component
 	insertableTexts *pane.Component
 	onSaved         func()
-	editsSeen       int // Area.editorEdits when the form read its draft
+	editsSeen       int // editorEdits.count when the form read its draft
 }
 
 // conclusionFieldLineCount is the height of the conclusion field in lines. Tiny screens use fewer.
@@ -41,24 +42,27 @@ const conclusionFieldLineCount = 9
 // conclusion.
 const maxInsertableNotes = 12
 
+// editorEdits counts the edits in a window's conclusion editors, whose drafts the proceedings tab shares.
+type editorEdits struct{ count int }
+
 // newConclusionForm starts with the draft on the device, or else with the current text.
-func (a *Area) newConclusionForm(meetingID string, item meeting.ItemID, onSaved func()) *conclusionForm {
+func newConclusionForm(env shell.Env, meetingID string, item meeting.ItemID, onSaved func()) *conclusionForm {
 	v := &conclusionForm{
-		Area:            a,
+		Env:             env,
 		meetingID:       meetingID,
 		item:            item,
 		onSaved:         onSaved,
-		editsSeen:       a.editorEdits,
+		editsSeen:       shell.State[editorEdits](env.Shell).count,
 		scroll:          pane.NewScroll(),
-		conclusionView:  a.Conclusions.Conclusion(meetingID, item),
+		conclusionView:  env.Conclusions.Conclusion(meetingID, item),
 		conflictBanner:  pane.NewComponent(),
 		insertableTexts: pane.NewComponent(),
 	}
 
 	v.original = v.conclusionView.Item.Conclusion
-	v.EnsureField(a.Shell, conclusionDraftKey(meetingID, item), func() *input.TextField {
+	v.EnsureField(env.Shell, conclusionDraftKey(meetingID, item), func() *input.TextField {
 		lines := conclusionFieldLineCount
-		if a.Shell.IsTinyWidth() {
+		if env.Shell.IsTinyWidth() {
 			lines = 4
 		}
 		text := input.NewTextArea("", "", lines)
@@ -87,27 +91,27 @@ func (v *conclusionForm) refresh(notes []minutes.NoteRow) {
 		)
 	})
 
-	model := []any{v.conclusionView.Item.Votes, v.conclusionView.Speakers, notes}
-	if v.insertableTexts.RebuildIfChanged(model, func() fyne.CanvasObject { return v.buildInsertableTexts(notes) }) || changed {
+	m := insertableModel{votes: v.conclusionView.Item.Votes, speakers: v.conclusionView.Speakers, notes: notes}
+	if v.insertableTexts.RebuildIfChanged(m, func() fyne.CanvasObject { return v.buildInsertableTexts(m) }) || changed {
 		v.scroll.Refresh()
 	}
 }
 
 // conclusionEditor is the page of a conclusionForm, for the chair and for screens outside the secretary's tab.
 type conclusionEditor struct {
-	shell.DeskPanelView
+	pane.DeskPanelView
 	*conclusionForm
 }
 
 func (v *conclusionEditor) Title() string { return i18n.T("conclusion.write") }
 
-// Model implements shell.View. It leaves out the data that changes while the user types, so that the screen is not rebuilt.
+// Model implements pane.View. It leaves out the data that changes while the user types, so that the screen is not rebuilt.
 func (v *conclusionEditor) Model() any {
 	if v.Language != i18n.CurrentLanguage() {
-		v.conclusionForm = v.newConclusionForm(v.meetingID, v.item, v.onSaved)
+		v.conclusionForm = newConclusionForm(v.Env, v.meetingID, v.item, v.onSaved)
 	}
 	v.refresh(v.Minutes.NotesView(v.meetingID, v.item, maxInsertableNotes).Rows)
-	return []any{pane.CurrentDisplaySettings(), v.conclusionView.CanWrite}
+	return v.conclusionView.CanWrite
 }
 
 func (v *conclusionEditor) Draw() fyne.CanvasObject {
@@ -141,8 +145,14 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: foot}, b)
 }
 
+type insertableModel struct {
+	votes    []agenda.ItemVote
+	speakers []device.PersonRow
+	notes    []minutes.NoteRow
+}
+
 // buildInsertableTexts lists the vote results, the speakers and the secretary's notes of the item for insertion.
-func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.CanvasObject {
+func (v *conclusionForm) buildInsertableTexts(m insertableModel) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	group := func(key string, all []fyne.CanvasObject) {
 		if len(all) > 0 {
@@ -161,7 +171,7 @@ func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.Canv
 	}
 
 	var voteCards, speakerButtons, written []fyne.CanvasObject
-	for _, vote := range v.conclusionView.Item.Votes {
+	for _, vote := range m.votes {
 		if vote.ResultAnnounced {
 			result := vote.ResultText.Render(i18n.T)
 			voteCards = append(voteCards, add(
@@ -173,7 +183,7 @@ func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.Canv
 		}
 	}
 
-	for _, p := range v.conclusionView.Speakers {
+	for _, p := range m.speakers {
 		name := p.Name
 		if p.FullPosition() != "" {
 			name += ", " + p.FullPosition()
@@ -181,7 +191,7 @@ func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.Canv
 		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.ButtonTinted, func() { v.insertSentence(name) }))
 	}
 
-	for _, n := range notes {
+	for _, n := range m.notes {
 		subtitle := display.JoinWithDots(datefmt.Time(n.At.Local()), n.Speaker)
 		written = append(written, add(icons.Pencil, n.Text, subtitle, n.Text))
 	}
@@ -206,7 +216,7 @@ func (v *conclusionForm) insertSentence(sentence string) {
 
 func (v *conclusionForm) save() {
 	if !v.SubmitText(meeting.MaxConclusion, func(text string) error {
-		return v.Commands.Submit(v.meetingID, meeting.RecordConclusion{Item: v.item, Text: text})
+		return v.Device.Submit(v.meetingID, meeting.RecordConclusion{Item: v.item, Text: text})
 	}) {
 		v.scroll.Refresh()
 		return

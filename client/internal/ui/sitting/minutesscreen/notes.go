@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/minutes"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -26,10 +27,10 @@ const notesPageSize = 60
 const maxQuestionLines = 6
 
 // buildNotes returns the field for a new note above the list. Pressing Enter saves the typed line.
-func (v *tab) buildNotes() fyne.CanvasObject {
+func (v *tab) buildNotes(isCramped bool) fyne.CanvasObject {
 	take := widget.NewButton(i18n.T("notes.take"), widget.ButtonTinted, v.addNote)
 	top := widget.Column(6, widget.NewText(i18n.T("notes.heading"), widget.StyleStrong), v.speaker, widget.Row(8, 0, v.newNoteField, take))
-	if v.Shell.IsCramped() {
+	if isCramped {
 		pane.SetScrollContent(v.noteScroll, widget.Column(0, widget.WithPadding(16, 10, top), v.notes.Object()))
 		return v.noteScroll
 	}
@@ -42,7 +43,7 @@ func (v *tab) refreshNotes() {
 	if v.newNoteField == nil || v.language != i18n.CurrentLanguage() {
 		v.language = i18n.CurrentLanguage()
 		v.newNoteField = input.NewTextField("", i18n.T("notes.hint"))
-		v.draft = pane.NewDraft(v.Shell.Drafts, "noting/"+v.meetingID, v.newNoteField)
+		v.draft = pane.NewDraft(v.Drafts, "noting/"+v.meetingID, v.newNoteField)
 		v.newNoteField.OnChanged = func(text string) { v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, text) }
 		v.newNoteField.OnSubmitted = func(string) { v.addNote() }
 		v.newNoteField.OnCancelled = v.Shell.Window.Canvas().Unfocus
@@ -66,10 +67,14 @@ func (v *tab) refreshNotes() {
 		v.speaker.SetText(i18n.T("notes.nobody"))
 	}
 
-	if v.notes.RebuildIfChanged(
-		[]any{v.selectedItem, v.notesView.Rows, v.notesView.Total, v.notesView.Questions, v.lastRemovedNote},
-		v.buildNoteList,
-	) {
+	list := noteListModel{
+		item:      v.selectedItem,
+		rows:      v.notesView.Rows,
+		total:     v.notesView.Total,
+		questions: v.notesView.Questions,
+		removed:   v.lastRemovedNote,
+	}
+	if v.notes.RebuildIfChanged(list, func() fyne.CanvasObject { return v.buildNoteList(list) }) {
 		v.noteScroll.Refresh()
 	}
 }
@@ -95,12 +100,20 @@ func (v *tab) addNote() {
 	v.focusNoteField()
 }
 
-func (v *tab) buildNoteList() fyne.CanvasObject {
+type noteListModel struct {
+	item      meeting.ItemID // "" for the notes of all items
+	rows      []minutes.NoteRow
+	total     int
+	questions []agenda.Question
+	removed   *minutes.NoteRow // see tab.lastRemovedNote
+}
+
+func (v *tab) buildNoteList(m noteListModel) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	if r := v.lastRemovedNote; r != nil {
+	if r := m.removed; r != nil {
 		objects = append(objects,
 			widget.NewBanner(widget.BannerInfo, i18n.T("notes.removed", datefmt.Time(r.At.Local())), i18n.T("notes.restore"), func() {
-				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.TakeNote{
+				v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.TakeNote{
 					Item: r.Item,
 					Note: r.ID,
 					At:   r.At,
@@ -112,24 +125,24 @@ func (v *tab) buildNoteList() fyne.CanvasObject {
 		)
 	}
 
-	for _, q := range v.notesView.Questions {
+	for _, q := range m.questions {
 		objects = append(objects, widget.WithPadding(12, 4, widget.NewPanel(widget.Column(
 			4,
 			widget.NewText(i18n.T("question.of", q.AskerName), widget.StyleSecondary),
-			widget.NewText(q.Text, widget.Style{MaxLines: max(1, maxQuestionLines/len(v.notesView.Questions))}),
+			widget.NewText(q.Text, widget.Style{MaxLines: max(1, maxQuestionLines/len(m.questions))}),
 		))))
 	}
 
-	if v.notesView.Total == 0 {
+	if m.total == 0 {
 		hint := widget.NewText(i18n.T("notes.none"), widget.StyleSecondary)
 		objects = append(objects, widget.WithPadding(12, 0, hint))
 	}
 
-	for _, r := range v.notesView.Rows {
-		objects = append(objects, v.noteRow(r))
+	for _, r := range m.rows {
+		objects = append(objects, v.noteRow(r, m.item == ""))
 	}
 
-	if more := v.notesView.Total - len(v.notesView.Rows); more > 0 {
+	if more := m.total - len(m.rows); more > 0 {
 		objects = append(objects, widget.NewButton(i18n.T("notes.more", more), widget.ButtonTinted, func() {
 			v.maxListedNotes += notesPageSize
 			v.Shell.Update()
@@ -139,12 +152,12 @@ func (v *tab) buildNoteList() fyne.CanvasObject {
 	return widget.Column(4, objects...)
 }
 
-func (v *tab) noteRow(r minutes.NoteRow) fyne.CanvasObject {
+func (v *tab) noteRow(r minutes.NoteRow, showsItem bool) fyne.CanvasObject {
 	number := ""
 	by := ""
 	edited := ""
 
-	if r.ItemNumber != "" && v.selectedItem == "" {
+	if r.ItemNumber != "" && showsItem {
 		number = i18n.T("agenda.item", r.ItemNumber)
 	}
 	if r.AuthorName != "" {
@@ -165,14 +178,14 @@ func (v *tab) noteRow(r minutes.NoteRow) fyne.CanvasObject {
 		Subtitle: display.JoinWithDots(datefmt.Time(r.At.Local()), r.Speaker, number, by, edited),
 		Compact:  true,
 	},
-		func() { v.Shell.Push(&noteEditor{Area: v.Area, tab: v, row: r, scroll: pane.NewScroll()}) })
+		func() { v.Shell.Push(&noteEditor{Env: v.Env, tab: v, row: r, scroll: pane.NewScroll()}) })
 }
 
 // noteEditor is the screen for editing or deleting a note.
 type noteEditor struct {
-	shell.PanelView
+	pane.PanelView
 	shell.TextFieldWithDraft
-	*Area
+	shell.Env
 	tab    *tab
 	row    minutes.NoteRow
 	scroll *widget.Scroll
@@ -180,7 +193,7 @@ type noteEditor struct {
 
 func (v *noteEditor) Title() string { return i18n.T("notes.mend") }
 
-func (v *noteEditor) Model() any { return i18n.CurrentLanguage() }
+func (v *noteEditor) Model() any { return nil }
 
 func (v *noteEditor) Draw() fyne.CanvasObject {
 	v.EnsureField(v.Shell, "noting/"+v.tab.meetingID+"/"+string(v.row.ID), func() *input.TextField {
@@ -211,7 +224,7 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 
 func (v *noteEditor) save() {
 	if !v.SubmitText(secretariat.MaxNoteText, func(text string) error {
-		return v.Commands.Submit(v.tab.meetingID, meeting.EditNote{Item: v.row.Item, Note: v.row.ID, Text: text})
+		return v.Device.Submit(v.tab.meetingID, meeting.EditNote{Item: v.row.Item, Note: v.row.ID, Text: text})
 	}) {
 		v.scroll.Refresh()
 		return
@@ -220,7 +233,7 @@ func (v *noteEditor) save() {
 }
 
 func (v *noteEditor) remove() {
-	if err := v.Commands.Submit(v.tab.meetingID, meeting.RemoveNote{Item: v.row.Item, Note: v.row.ID}); err != nil {
+	if err := v.Device.Submit(v.tab.meetingID, meeting.RemoveNote{Item: v.row.Item, Note: v.row.ID}); err != nil {
 		v.Shell.ShowCommandResult(err)
 		return
 	}

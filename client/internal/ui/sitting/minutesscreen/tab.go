@@ -10,7 +10,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/minutes"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -18,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -34,7 +37,7 @@ const (
 // tab is the secretary's screen during a sitting: the roll call, the notes and the draft conclusion. Its fields are never
 // rebuilt while they have input, and everything above them has a fixed height.
 type tab struct {
-	*Area
+	shell.Env
 	meetingID    string
 	rollCall     pane.Tab
 	selectedItem meeting.ItemID // "" means the running item, and lists all notes
@@ -59,14 +62,14 @@ type tab struct {
 }
 
 // NewTab returns the secretary's tab for the proceedings of a meeting, which includes rollCall. It also has the method Reminder.
-func (a *Area) NewTab(meetingID string, rollCall pane.Tab) pane.Tab {
+func NewTab(env shell.Env, meetingID string, rollCall pane.Tab) pane.Tab {
 	title := widget.StyleBody
 	speaker := widget.StyleSecondary
 	title.MaxLines = 1
 	speaker.MaxLines = 1
 
 	return &tab{
-		Area:              a,
+		Env:               env,
 		meetingID:         meetingID,
 		rollCall:          rollCall,
 		part:              partNotes,
@@ -85,6 +88,11 @@ func (a *Area) NewTab(meetingID string, rollCall pane.Tab) pane.Tab {
 // Object implements pane.Tab.
 func (v *tab) Object() fyne.CanvasObject { return v.root.Object() }
 
+type layoutModel struct {
+	canTakeNotes, isWide, isCramped bool
+	part                            int // 0 if isWide is true
+}
+
 // Refresh implements pane.Tab.
 func (v *tab) Refresh() {
 	if v.newNoteField == nil && !render.IsPhoneOrTablet() { // do not open the on-screen keyboard unasked
@@ -95,41 +103,50 @@ func (v *tab) Refresh() {
 	v.refreshNotes()
 	v.refreshItemPicker()
 	v.refreshConclusion()
-	isWide := v.Shell.Window.Canvas().Size().Width >= theme.Scaled(minWidthForColumns)
-
-	model := []any{v.notesView.CanTakeNotes, isWide, v.Shell.IsCramped()}
-	if !isWide {
-		model = append(model, v.part)
+	m := layoutModel{
+		canTakeNotes: v.notesView.CanTakeNotes,
+		isWide:       v.Shell.Window.Canvas().Size().Width >= theme.Scaled(minWidthForColumns),
+		isCramped:    v.Shell.IsCramped(),
+	}
+	if !m.isWide {
+		m.part = v.part
 	}
 
-	v.root.RebuildIfChanged(model, func() fyne.CanvasObject { return v.build(isWide) })
+	v.root.RebuildIfChanged(m, func() fyne.CanvasObject { return v.build(m) })
 }
 
-func (v *tab) build(isWide bool) fyne.CanvasObject {
-	if !v.notesView.CanTakeNotes {
+func (v *tab) build(m layoutModel) fyne.CanvasObject {
+	if !m.canTakeNotes {
 		return pane.ScrollColumn(widget.EmptyState(icons.Pencil, i18n.T("notes.not_yours"), "", nil))
 	}
 
 	itemRow := widget.Row(theme.Gap, 1, v.itemPicker.Object(), v.itemTitle)
 	item := widget.Column(0, widget.WithPadding(16, 8, itemRow), widget.Divider())
-	if isWide {
-		work := pane.Split(pane.Part{Object: v.buildNotes(), Share: 0.5}, pane.Part{Object: v.conclusionPart.Object(), Share: 0.5})
+	if m.isWide {
+		notes := pane.Part{Object: v.buildNotes(m.isCramped), Share: 0.5}
+		work := pane.Split(notes, pane.Part{Object: v.conclusionPart.Object(), Share: 0.5})
 		return widget.NewBar(pane.Split(pane.Part{Object: v.rollCall.Object(), Width: 400},
 			pane.Part{Object: widget.NewTopMiddleBottomLayout(item, work, nil), Share: 1}))
 	}
 
 	labels := []string{i18n.T("attendance.title"), i18n.T("notes.heading"), i18n.T("conclusion.title")}
-	top := widget.Column(0, widget.WithPadding(16, 6, input.NewChoice(labels, v.part, func(part int) {
+	top := widget.Column(0, widget.WithPadding(16, 6, input.NewChoice(labels, m.part, func(part int) {
 		v.part = part
 		v.Shell.Refresh()
 	})))
-	body := []fyne.CanvasObject{v.rollCall.Object(), v.buildNotes(), v.conclusionPart.Object()}[v.part]
+	body := []fyne.CanvasObject{v.rollCall.Object(), v.buildNotes(m.isCramped), v.conclusionPart.Object()}[m.part]
 
-	if v.part != partRollCall {
+	if m.part != partRollCall {
 		top.Add(item)
 	}
 
 	return widget.NewBar(widget.NewTopMiddleBottomLayout(top, body, nil))
+}
+
+type itemPickerModel struct {
+	options  []input.MenuOption
+	ids      []meeting.ItemID // of the options
+	selected int
 }
 
 func (v *tab) refreshItemPicker() {
@@ -155,18 +172,19 @@ func (v *tab) refreshItemPicker() {
 		v.Shell.ScheduleUpdate()
 	}
 
-	v.itemPicker.RebuildIfChanged([]any{options, ids, v.selectedItem}, func() fyne.CanvasObject {
-		return input.NewDropDown("", options, slices.Index(ids, v.selectedItem), func(i int) {
-			v.selectedItem = ids[i]
+	m := itemPickerModel{options: options, ids: ids, selected: slices.Index(ids, v.selectedItem)}
+	v.itemPicker.RebuildIfChanged(m, func() fyne.CanvasObject {
+		return input.NewDropDown("", m.options, m.selected, func(i int) {
+			v.selectedItem = m.ids[i]
 			v.maxListedNotes = notesPageSize
 			v.conclusion = nil // its draft is kept
 
 			// A note that is being typed moves to the chosen item, but never out of a restricted one.
 			from := v.notesView.Target
 			text := v.newNoteField.Text()
-			if text != "" && ids[i] != "" && ids[i] != from.ID && !from.Restricted {
-				v.Minutes.UpdateNoteDraft(v.meetingID, ids[i], "")
-				v.Minutes.UpdateNoteDraft(v.meetingID, ids[i], text)
+			if text != "" && m.ids[i] != "" && m.ids[i] != from.ID && !from.Restricted {
+				v.Minutes.UpdateNoteDraft(v.meetingID, m.ids[i], "")
+				v.Minutes.UpdateNoteDraft(v.meetingID, m.ids[i], text)
 			}
 
 			v.Shell.Refresh()
@@ -188,14 +206,14 @@ func (v *tab) refreshConclusion() {
 
 		hasNewRevision := now.Revision != f.original.Revision
 		losesNoText := !isEdited || now.Text == strings.TrimSpace(f.Field.Text())
-		isOutdated := f.editsSeen != v.editorEdits || (hasNewRevision && losesNoText)
+		isOutdated := f.editsSeen != shell.State[editorEdits](v.Shell).count || (hasNewRevision && losesNoText)
 		if item != f.item || !f.conclusionView.CanWrite || f.Language != i18n.CurrentLanguage() || isOutdated {
 			v.conclusion = nil
 		}
 	}
 
 	if v.conclusion == nil && item != "" && v.Conclusions.Conclusion(v.meetingID, item).CanWrite {
-		v.conclusion = v.newConclusionForm(v.meetingID, item, func() {
+		v.conclusion = newConclusionForm(v.Env, v.meetingID, item, func() {
 			v.conclusion = nil
 			v.Shell.ShowSent(v.notesView.Status, "conclusion.saved")
 			v.Shell.Update()
@@ -214,18 +232,17 @@ func (v *tab) refreshConclusion() {
 		return
 	}
 
-	changed := v.conclusionActions.RebuildIfChanged(
-		[]any{v.formCount, f.conclusionView.Item.Conclusion, f.isEdited()},
-		v.buildConclusionActions,
-	)
-	if !v.conclusionPart.RebuildIfChanged([]any{v.formCount, f.conclusionView.Item.Number}, v.buildConclusion) && changed {
+	form := formModel{count: v.formCount, itemNumber: f.conclusionView.Item.Number}
+	actions := actionsModel{form: form, saved: f.conclusionView.Item.Conclusion, isEdited: f.isEdited()}
+	changed := v.conclusionActions.RebuildIfChanged(actions, func() fyne.CanvasObject { return v.buildConclusionActions(actions) })
+	if !v.conclusionPart.RebuildIfChanged(form, func() fyne.CanvasObject { return v.buildConclusion(form) }) && changed {
 		f.scroll.Refresh()
 	}
 }
 
 // Reminder names the item whose conclusion has unsaved text, or is empty.
 func (v *tab) Reminder() string {
-	if items := v.UnsavedConclusions(v.meetingID); len(items) > 0 {
+	if items := UnsavedConclusions(v.Env, v.meetingID); len(items) > 0 {
 		return i18n.T("conclusion.unsaved", items[0].Number)
 	}
 	return ""
@@ -236,23 +253,36 @@ func (v *conclusionForm) isEdited() bool {
 	return v.Field.Text() != v.original.Text && v.Field.Text() != v.conclusionView.Item.Conclusion.Text
 }
 
+// formModel identifies the conclusion form that is shown.
+type formModel struct {
+	count      int // see tab.formCount
+	itemNumber string
+}
+
 // buildConclusion leaves the notes out of the insertable texts, because they are beside it.
-func (v *tab) buildConclusion() fyne.CanvasObject {
+func (v *tab) buildConclusion(m formModel) fyne.CanvasObject {
 	f := v.conclusion
 	pane.SetScrollContent(f.scroll, widget.WithPadding(16, 10, widget.Column(8,
-		widget.NewText(i18n.T("conclusion.of", f.conclusionView.Item.Number), widget.StyleStrong),
+		widget.NewText(i18n.T("conclusion.of", m.itemNumber), widget.StyleStrong),
 		f.Field, v.conclusionActions.Object(), f.conflictBanner.Object(), f.insertableTexts.Object())))
 	return f.scroll
 }
 
-func (v *tab) buildConclusionActions() fyne.CanvasObject {
+type actionsModel struct {
+	form     formModel
+	saved    agenda.Conclusion
+	isEdited bool
+}
+
+func (v *tab) buildConclusionActions(m actionsModel) fyne.CanvasObject {
 	f := v.conclusion
 	row := widget.NewWrappingRow(8, widget.NewButton(i18n.T("conclusion.record"), widget.ButtonTinted, f.save).WithIcon(icons.Check))
-	if f.isEdited() {
-		row.Add(widget.NewChip(i18n.T("conclusion.unsaved", f.conclusionView.Item.Number), widget.ChipWaiting))
-	} else if saved := f.conclusionView.Item.Conclusion; saved.Revision > 0 {
-		row.Add(widget.NewButton(i18n.T("conclusion.details"), widget.ButtonPlain, func() { v.OpenConclusion(v.meetingID, f.item) }))
-		if saved.ApprovedAt.IsZero() {
+	if m.isEdited {
+		row.Add(widget.NewChip(i18n.T("conclusion.unsaved", m.form.itemNumber), widget.ChipWaiting))
+	} else if m.saved.Revision > 0 {
+		details := func() { v.Shell.Go(route.Conclusion{Meeting: v.meetingID, Item: f.item}) }
+		row.Add(widget.NewButton(i18n.T("conclusion.details"), widget.ButtonPlain, details))
+		if m.saved.ApprovedAt.IsZero() {
 			row.Add(widget.NewChip(i18n.T("conclusion.open"), widget.ChipNeutral))
 		} else {
 			row.Add(widget.NewChip(i18n.T("conclusion.approved"), widget.ChipPositive))

@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/inkview"
@@ -35,8 +36,8 @@ const windowSizeAtNormalScale = 560
 // Page is the view for the room's shared screen. It has no controls and shows only what the whole room may
 // see.
 type Page struct {
-	shell.FullWindowView
-	*Area
+	pane.FullWindowView
+	shell.Env
 	projectorView chair.ProjectorView
 	pageView      *pageview.PageView
 	inkView       *inkview.View
@@ -62,9 +63,9 @@ type Page struct {
 }
 
 // NewPage returns the projector view.
-func (a *Area) NewPage() *Page {
+func NewPage(env shell.Env) *Page {
 	p := &Page{
-		Area:        a,
+		Env:         env,
 		pageView:    pageview.NewPageView(),
 		speakerTime: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock),
 		voteTime:    widget.NewText("", widget.StyleLargeNumber),
@@ -117,7 +118,7 @@ func (p *Page) showsConclusion() bool {
 	return p.projectorView.Mode == meeting.ProjectorConclusion && p.projectorView.Item.Conclusion.Revision > 0
 }
 
-// Model implements shell.View.
+// Model implements pane.View.
 func (p *Page) Model() any {
 	p.projectorView = p.Chair.Projector()
 	p.hideStaleVoteResult()
@@ -183,7 +184,7 @@ func (p *Page) loadDocument() {
 	}
 
 	doc := p.load.Load(want, func(hash string) (display.Document, error) {
-		return p.LoadDocument(p.projectorView.Meeting, p.projectorView.Position.Item, hash)
+		return display.LoadedDocument(p.Reader.Document(p.projectorView.Meeting, p.projectorView.Position.Item, hash))
 	})
 	if doc != nil {
 		p.doc = doc
@@ -232,10 +233,10 @@ func (p *Page) showAnnotations() {
 	p.inkView.Show(v)
 }
 
-// Title implements shell.View.
+// Title implements pane.View.
 func (p *Page) Title() string { return i18n.T("role.projector") }
 
-// Close implements shell.View.
+// Close implements pane.View.
 func (p *Page) Close() {
 	p.inkView.Close()
 	p.pageView.Close()
@@ -255,7 +256,7 @@ func (p *Page) Back() bool {
 	return true
 }
 
-// Draw implements shell.View.
+// Draw implements pane.View.
 func (p *Page) Draw() fyne.CanvasObject {
 	v := p.projectorView
 	p.speakerTime.Refresh() // the scale may have changed

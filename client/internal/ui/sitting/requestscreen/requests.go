@@ -4,12 +4,12 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
-
 	"github.com/google/uuid"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/sitting/requests"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -35,37 +35,45 @@ func serviceRequestStateLabel(c secretariat.ServiceRequest) string {
 
 // PendingCallsSection returns a banner with the oldest pending assistance request, for screens on which a secretary
 // stays for long. Its button opens the list of requests. The section is empty if nobody waits.
-func (a *Area) PendingCallsSection(meetingID string) display.Section {
-	calls := a.Requests.AssistanceRequests(meetingID).OpenRequests
+func PendingCallsSection(env shell.Env, meetingID string) display.Section {
+	calls := env.Requests.AssistanceRequests(meetingID).OpenRequests
 	return display.Section{Model: calls, Draw: func() []fyne.CanvasObject {
 		if len(calls) == 0 {
 			return nil
 		}
 		text := display.JoinWithDots(i18n.N("service.waiting", len(calls)), serviceRequestKindLabel(calls[0].Kind), calls[0].Requester.Name)
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, text, i18n.T("common.open"), func() { a.Open(meetingID) })}
+		open := func() { env.Shell.Go(route.ServiceRequests{Meeting: meetingID}) }
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, text, i18n.T("common.open"), open)}
 	}}
 }
 
 // AnnouncementBanner returns a banner for the oldest announcement that is not dismissed, or nil.
-func (a *Area) AnnouncementBanner(meetingID string) fyne.CanvasObject {
-	all := a.Requests.Announcements(meetingID)
+func AnnouncementBanner(env shell.Env, meetingID string) fyne.CanvasObject {
+	all := env.Requests.Announcements(meetingID)
 	if len(all) == 0 {
 		return nil
 	}
 
 	n := all[0]
 	return widget.NewBanner(widget.BannerNotice, display.AnnouncementText(n), i18n.T("announcement.read"), func() {
-		a.Requests.DismissAnnouncement(meetingID, n.ID)
-		a.Shell.Update()
+		env.Requests.DismissAnnouncement(meetingID, n.ID)
+		env.Shell.Update()
 	})
+}
+
+var _ = shell.Handle(openRequests)
+
+// openRequests shows the assistance requests of a meeting.
+func openRequests(env shell.Env, r route.ServiceRequests) {
+	env.Shell.Push(&serviceRequestPage{Env: env, meetingID: r.Meeting, scroll: pane.NewScroll()})
 }
 
 // serviceRequestPage is the screen for assistance requests, with one button per kind of request. Secretaries also see
 // the pending requests above the buttons.
 type serviceRequestPage struct {
-	shell.PanelView
+	pane.PanelView
 	shell.TextFieldWithDraft // a question to the secretary
-	*Area
+	shell.Env
 	meetingID    string
 	requestsView requests.View
 	scroll       *widget.Scroll
@@ -75,7 +83,7 @@ func (v *serviceRequestPage) Title() string { return i18n.T("service.title") }
 
 func (v *serviceRequestPage) Model() any {
 	v.requestsView = v.Requests.AssistanceRequests(v.meetingID)
-	return []any{v.requestsView, i18n.CurrentLanguage()}
+	return v.requestsView
 }
 
 func (v *serviceRequestPage) Draw() fyne.CanvasObject {
@@ -83,9 +91,9 @@ func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 	if v.requestsView.CanSendAnnouncements { // placed first because the list of calls may be long
 		objects = append(objects,
 			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("announcement.title"), widget.ButtonTinted, func() {
-				(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.requestsView.Item}).show()
+				(&announcementForm{Env: v.Env, meetingID: v.meetingID, item: v.requestsView.Item}).show()
 			}).WithIcon(icons.Send), widget.NewButton(i18n.T("announcement.alone"), widget.ButtonTinted, func() {
-				v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
+				v.Shell.Push(&recipientPicker{Env: v.Env, meetingID: v.meetingID, scroll: pane.NewScroll()})
 			}).WithIcon(icons.User)),
 		)
 	}
@@ -113,7 +121,7 @@ func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceRequest) fyne.CanvasObject {
 	mark := func(key string, kind widget.ButtonKind, to secretariat.ServiceState) fyne.CanvasObject {
 		return widget.NewButton(i18n.T(key), kind, func() {
-			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: c.ID, State: to}))
+			v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.SetServiceState{Call: c.ID, State: to}))
 		})
 	}
 
@@ -141,7 +149,7 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 	buttons := []fyne.CanvasObject{mark("service.done", widget.ButtonTinted, secretariat.ServiceRequestDone)}
 	if c.Kind == secretariat.ServiceKindQuestion && !c.RequesterRemoved {
 		buttons = append(buttons, widget.NewButton(i18n.T("service.answer"), widget.ButtonTinted, func() {
-			(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Requester, requestBeingAnswered: c.ID}).show()
+			(&announcementForm{Env: v.Env, meetingID: v.meetingID, recipient: c.Requester, requestBeingAnswered: c.ID}).show()
 		}))
 	}
 
@@ -159,7 +167,7 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 	for _, kind := range secretariat.ServiceKinds {
 		if kind != secretariat.ServiceKindQuestion {
 			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.ButtonTinted, func() {
-				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.RequestService{
+				v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.RequestService{
 					Call: secretariat.ServiceRequestID(uuid.NewString()),
 					Type: kind,
 				}))
@@ -185,7 +193,7 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 
 		objects = append(objects,
 			widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("service.withdraw"), widget.ButtonTinted, func() {
-				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{
+				v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.SetServiceState{
 					Call:  c.ID,
 					State: secretariat.ServiceRequestWithdrawn,
 				}))
@@ -211,7 +219,7 @@ func (v *serviceRequestPage) sendQuestion() {
 	}
 
 	if !v.SubmitText(secretariat.MaxServiceTextLen, func(text string) error {
-		return v.Commands.Submit(v.meetingID, meeting.RequestService{
+		return v.Device.Submit(v.meetingID, meeting.RequestService{
 			Call: secretariat.ServiceRequestID(uuid.NewString()),
 			Type: secretariat.ServiceKindQuestion,
 			Text: text,
@@ -229,7 +237,7 @@ func (v *serviceRequestPage) sendQuestion() {
 // announcementForm is the dialog in which the chair or a secretary writes an announcement.
 type announcementForm struct {
 	shell.TextFieldWithDraft
-	*Area
+	shell.Env
 	meetingID                string
 	item                     meeting.ItemID // the running item, or "" if there is none
 	isAboutCurrentAgendaItem bool
@@ -272,7 +280,7 @@ func (v *announcementForm) send() bool {
 	}
 
 	if !v.SubmitText(secretariat.MaxAnnouncementTextLen, func(text string) error {
-		return v.Commands.Submit(v.meetingID, meeting.Announce{
+		return v.Device.Submit(v.meetingID, meeting.Announce{
 			Notice: secretariat.AnnouncementID(uuid.NewString()),
 			Item:   item,
 			To:     v.recipient.ID,
@@ -284,7 +292,7 @@ func (v *announcementForm) send() bool {
 
 	if v.requestBeingAnswered != "" {
 		// fails only if someone else has already served the call
-		_ = v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: v.requestBeingAnswered, State: secretariat.ServiceRequestDone})
+		_ = v.Device.Submit(v.meetingID, meeting.SetServiceState{Call: v.requestBeingAnswered, State: secretariat.ServiceRequestDone})
 	}
 
 	v.Draft.Discard()
@@ -294,8 +302,8 @@ func (v *announcementForm) send() bool {
 
 // recipientPicker is the screen for choosing the recipient of a private announcement.
 type recipientPicker struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	meetingID  string
 	recipients []device.PersonRow
 	scroll     *widget.Scroll
@@ -305,7 +313,7 @@ func (v *recipientPicker) Title() string { return i18n.T("announcement.alone") }
 
 func (v *recipientPicker) Model() any {
 	v.recipients = v.Requests.AnnouncementRecipients(v.meetingID)
-	return []any{v.recipients, i18n.CurrentLanguage()}
+	return v.recipients
 }
 
 func (v *recipientPicker) Draw() fyne.CanvasObject {
@@ -314,7 +322,7 @@ func (v *recipientPicker) Draw() fyne.CanvasObject {
 		objects = append(objects,
 			widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.FullPosition()}, func() {
 				v.Shell.Pop()
-				(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: p}).show()
+				(&announcementForm{Env: v.Env, meetingID: v.meetingID, recipient: p}).show()
 			}),
 		)
 	}

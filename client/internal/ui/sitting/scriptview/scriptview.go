@@ -10,26 +10,23 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/chair"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
-
-// Service is the part of chair.Service that this package uses.
-type Service interface {
-	Script(meetingID string, item meeting.ItemID) (text string, canEdit bool)
-}
 
 // maxPreviewRunes limits the script in the panel. A page shows all of it.
 const maxPreviewRunes = 600
 
 // Panel shows the start of one item's script, with buttons to read and edit it. Use it only on the main goroutine.
 type Panel struct {
-	service   Service
+	service   *chair.Service
 	commands  device.Submitter
 	drafts    pane.DraftStore
 	stack     *pane.Stack
@@ -37,12 +34,15 @@ type Panel struct {
 }
 
 // NewPanel creates an empty panel.
-func NewPanel(service Service, commands device.Submitter, drafts pane.DraftStore) *Panel {
-	return &Panel{service: service, commands: commands, drafts: drafts, component: pane.NewComponent()}
+func NewPanel(env shell.Env) *Panel {
+	return &Panel{
+		service:   env.Chair,
+		commands:  env.Device,
+		drafts:    env.Drafts,
+		stack:     env.Shell.Host.Stack,
+		component: pane.NewComponent(),
+	}
 }
-
-// Attach sets the stack on which the panel opens its pages.
-func (p *Panel) Attach(stack *pane.Stack) { p.stack = stack }
 
 // Object returns the panel's canvas object.
 func (p *Panel) Object() fyne.CanvasObject { return p.component.Object() }
@@ -50,17 +50,28 @@ func (p *Panel) Object() fyne.CanvasObject { return p.component.Object() }
 // Close does nothing; the panel holds no resources.
 func (p *Panel) Close() {}
 
+type panelModel struct {
+	script  string
+	canEdit bool
+
+	// The panel's buttons open the editor for this item.
+	meetingID     string
+	item          meeting.ItemID
+	number, title string
+}
+
 // Refresh shows the script of an item and reports whether anything was rebuilt.
 func (p *Panel) Refresh(meetingID string, item agenda.ItemRow) bool {
-	script, canEdit := p.service.Script(meetingID, item.ID)
-	return p.component.RebuildIfChanged([]any{meetingID, item.ID, item.Number, item.Title, script, canEdit}, func() fyne.CanvasObject {
+	m := panelModel{meetingID: meetingID, item: item.ID, number: item.Number, title: item.Title}
+	m.script, m.canEdit = p.service.Script(meetingID, item.ID)
+	return p.component.RebuildIfChanged(m, func() fyne.CanvasObject {
 		onSaved := func() { p.Refresh(meetingID, item) }
-		if !canEdit {
+		if !m.canEdit {
 			return p.Build(meetingID, item, onSaved)
 		}
 
-		text := widget.CardData{Title: display.Truncate(script, maxPreviewRunes)}
-		if script == "" {
+		text := widget.CardData{Title: display.Truncate(m.script, maxPreviewRunes)}
+		if m.script == "" {
 			text.Title = i18n.T("script.write")
 			text.Badge.Icon = icons.Pencil
 		}
@@ -121,17 +132,20 @@ func (p *Panel) closePage() { p.stack.Back() }
 // OpenWholeText shows the script in type that is large enough to read aloud from.
 func (p *Panel) OpenWholeText(meetingID string, item agenda.ItemRow) {
 	var script string
-	p.stack.PushPageWithModel(func() (any, bool) {
-		script, _ = p.service.Script(meetingID, item.ID)
-		return script, script != ""
-	}, func() fyne.CanvasObject {
-		return pane.FormLayout(
-			i18n.T("script.title"),
-			p.closePage,
-			nil,
-			itemHeading(item),
-			pane.Paragraphs(script, widget.StyleBody.Scaled(1.25)),
-		)
+	p.stack.Push(&pane.Page{
+		Load: func() (any, bool) {
+			script, _ = p.service.Script(meetingID, item.ID)
+			return script, script != ""
+		},
+		Build: func() fyne.CanvasObject {
+			return pane.FormLayout(
+				i18n.T("script.title"),
+				p.closePage,
+				nil,
+				itemHeading(item),
+				pane.Paragraphs(script, widget.StyleBody.Scaled(1.25)),
+			)
+		},
 	})
 }
 
@@ -162,5 +176,5 @@ func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, save))
 
 	page := pane.FormLayout(i18n.T("script.title"), p.closePage, footer, itemHeading(item), field)
-	p.stack.Push(pane.Page{Object: page, InitialFocus: field.Focusable(), IsPanel: true})
+	p.stack.Push(&pane.Page{Object: page, Focus: field.Focusable(), IsPanel: true})
 }

@@ -7,6 +7,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/sitting/speakers"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/clock"
@@ -18,13 +19,18 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// floorControls provides the user's controls for speaking: the request button, the queue position, and a banner during
-// the user's turn.
-type floorControls struct {
-	*Area
+// FloorControls are the user's controls for speaking in one meeting: the request button, the queue position, and a banner during
+// the user's turn. The agenda and the reader show them.
+type FloorControls struct {
+	shell.Env
 	meetingID string
 	floorView speakers.SpeakerQueueView
 	note      *noteView // nil unless the user speaks and has a speaking note
+}
+
+// NewFloorControls creates the controls for a meeting.
+func NewFloorControls(env shell.Env, meetingID string) *FloorControls {
+	return &FloorControls{Env: env, meetingID: meetingID}
 }
 
 // floorControlsModel is the state that the request-to-speak controls show. The remaining speaking time is shown in
@@ -37,7 +43,8 @@ type floorControlsModel struct {
 	SpeakingTurnText, SpeakingNote                string
 }
 
-func (s *floorControls) Model() any {
+// Model loads and returns what the controls show. The other methods use the state of its last call.
+func (s *FloorControls) Model() any {
 	s.floorView = s.Speakers.Floor(s.meetingID)
 	s.announceSpeaker()
 	if at := s.floorView.Speaker; s.floorView.IsSpeaking && at.HasTimeLimit() {
@@ -59,37 +66,41 @@ func (s *floorControls) Model() any {
 	}
 }
 
+// announcedSpeaker is shared by all controls of a window, so that each speaker is named once. Its id is "" while nobody has the floor.
+type announcedSpeaker struct{ id meeting.PersonID }
+
 // announceSpeaker has a screen reader name each new speaker.
-func (s *floorControls) announceSpeaker() {
+func (s *FloorControls) announceSpeaker() {
 	speaker := s.floorView.Speaker
+	announced := shell.State[announcedSpeaker](s.Shell)
 	switch {
-	case speaker.ID == s.announcedSpeaker || speaker.ID == "": // no new speaker
+	case speaker.ID == announced.id || speaker.ID == "": // no new speaker
 	case s.floorView.IsSpeaking:
 		a11y.Announce(i18n.T("a11y.your_turn"))
 	default:
 		a11y.Announce(i18n.T("a11y.speaker", speaker.Name))
 	}
 
-	s.announcedSpeaker = speaker.ID
+	announced.id = speaker.ID
 }
 
-// IsSpeaking implements display.RequestToSpeakControls.
-func (s *floorControls) IsSpeaking() bool { return s.floorView.IsSpeaking }
+// IsSpeaking reports whether the user has the floor.
+func (s *FloorControls) IsSpeaking() bool { return s.floorView.IsSpeaking }
 
 // hasRequestToSpeakButton reports whether the user is in the speaker queue or may ask to speak.
-func (s *floorControls) hasRequestToSpeakButton() bool {
+func (s *FloorControls) hasRequestToSpeakButton() bool {
 	return s.floorView.CanRequestToSpeak || s.floorView.CanRaisePointOfOrder || s.floorView.CanWithdrawRequest
 }
 
 // canQueueOtherSpeakers reports whether these controls let the user add other people to the speaker queue. They do so
 // for a user who manages the queue but has no chair's console to do it in.
-func (s *floorControls) canQueueOtherSpeakers() bool {
+func (s *FloorControls) canQueueOtherSpeakers() bool {
 	return s.floorView.CanAddSpeakers && !s.floorView.CanGiveFloor
 }
 
 // speakingTurnText returns the message that it is the user's turn to speak, with the remaining time. At other times it
 // returns "".
-func (s *floorControls) speakingTurnText() string {
+func (s *FloorControls) speakingTurnText() string {
 	at := s.floorView.Speaker
 	now := clock.Now()
 	switch {
@@ -107,7 +118,7 @@ func (s *floorControls) speakingTurnText() string {
 }
 
 // Banner returns a banner with a finish button, and the speaking note, during the user's turn to speak, and nil at other times.
-func (s *floorControls) Banner() fyne.CanvasObject {
+func (s *FloorControls) Banner() fyne.CanvasObject {
 	mine := s.speakingTurnText()
 	if mine == "" {
 		return nil
@@ -122,8 +133,8 @@ func (s *floorControls) Banner() fyne.CanvasObject {
 	return s.withSpeakingNote(banner)
 }
 
-// Button implements display.RequestToSpeakControls.
-func (s *floorControls) Button() fyne.CanvasObject {
+// Button returns a button that asks to speak or shows the user's queue position. It returns nil if the user cannot ask.
+func (s *FloorControls) Button() fyne.CanvasObject {
 	action := s.Action()
 	if action.Run == nil {
 		return nil
@@ -131,8 +142,8 @@ func (s *floorControls) Button() fyne.CanvasObject {
 	return widget.NewButton(action.Label, widget.ButtonTinted, action.Run).WithIcon(action.Icon)
 }
 
-// Action implements display.RequestToSpeakControls.
-func (s *floorControls) Action() widget.MenuItem {
+// Action returns what Button does. Its Run is nil if the user cannot ask.
+func (s *FloorControls) Action() widget.MenuItem {
 	action := widget.MenuItem{Icon: icons.Hand}
 	switch {
 	case s.floorView.IsRequestUnsent:
@@ -143,7 +154,7 @@ func (s *floorControls) Action() widget.MenuItem {
 		action.Run = s.onTapped
 	case s.canQueueOtherSpeakers(): // that list includes the user
 		action.Label = i18n.T("floor.enter")
-		action.Run = func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }
+		action.Run = func() { s.Shell.Push(newRaisedHandsPage(s.Env, s.meetingID)) }
 	case s.hasRequestToSpeakButton():
 		action.Label = i18n.T("floor.ask_short")
 		action.Run = s.onTapped
@@ -152,8 +163,8 @@ func (s *floorControls) Action() widget.MenuItem {
 	return action
 }
 
-// SpeakerName implements display.RequestToSpeakControls.
-func (s *floorControls) SpeakerName() string {
+// SpeakerName returns who has the floor, or "" if that is nobody or the user.
+func (s *FloorControls) SpeakerName() string {
 	if s.floorView.IsSpeaking {
 		return ""
 	}
@@ -162,7 +173,7 @@ func (s *floorControls) SpeakerName() string {
 
 // onTapped sends an ordinary request to speak. If the user cannot make such a request now, onTapped shows the dialog
 // with the speaking options instead.
-func (s *floorControls) onTapped() {
+func (s *FloorControls) onTapped() {
 	if s.floorView.CanRequestToSpeak {
 		s.requestToSpeak(floor.NewPoint)
 		return
@@ -170,8 +181,8 @@ func (s *floorControls) onTapped() {
 	s.showOptions()
 }
 
-func (s *floorControls) requestToSpeak(kind floor.Kind) {
-	err := s.Commands.Submit(s.meetingID, meeting.RequestFloor{Item: s.floorView.Item, Type: kind})
+func (s *FloorControls) requestToSpeak(kind floor.Kind) {
+	err := s.Device.Submit(s.meetingID, meeting.RequestFloor{Item: s.floorView.Item, Type: kind})
 	s.Shell.ShowCommandResult(err)
 	if err == nil {
 		s.Shell.ShowSent(s.Agenda.Meeting(s.meetingID).Status, "floor.asked")
@@ -179,7 +190,7 @@ func (s *floorControls) requestToSpeak(kind floor.Kind) {
 }
 
 // showOptions lets the user add a topic, change the kind of request or withdraw it.
-func (s *floorControls) showOptions() {
+func (s *FloorControls) showOptions() {
 	v := s.floorView
 	var items []widget.MenuItem
 	add := func(key string, icon icons.Name, run func()) {
@@ -189,7 +200,7 @@ func (s *floorControls) showOptions() {
 		add(key, icons.X, func() { s.Shell.ShowCommandResult(s.Speakers.WithdrawRequestToSpeak(s.meetingID, "", kind)) })
 	}
 
-	openList := func() { s.OpenItem(s.meetingID, v.Item) }
+	openList := func() { s.Shell.Go(route.Meeting{ID: s.meetingID, Item: v.Item}) }
 	if v.QueuePosition > 0 {
 		add("floor.list", icons.Users, openList)
 		add("floor.topic_add", icons.Pencil, s.openTopicForm)
@@ -217,7 +228,7 @@ func (s *floorControls) showOptions() {
 	widget.ShowMenu(s.Shell.Window.Canvas(), items...)
 }
 
-func (s *floorControls) openTopicForm() {
+func (s *FloorControls) openTopicForm() {
 	topic := shell.TextFieldWithDraft{Field: input.NewTextField(i18n.T("floor.topic"), i18n.T("floor.topic_hint"))}
 	topic.Field.SetText(s.floorView.Topic)
 

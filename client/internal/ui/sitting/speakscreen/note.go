@@ -16,7 +16,7 @@ import (
 const maxNoteShare = 0.26
 
 // noteText returns what the user needs while speaking: the questions to answer, and the speaking note.
-func (s *floorControls) noteText() (text string) {
+func (s *FloorControls) noteText() (text string) {
 	for _, q := range s.floorView.Questions {
 		text = i18n.Join("\n", text, i18n.T("question.of", q.AskerName)+": "+q.Text)
 	}
@@ -24,7 +24,7 @@ func (s *floorControls) noteText() (text string) {
 }
 
 // withSpeakingNote puts the user's speaking note above the banner. The user can fold it, to see the page.
-func (s *floorControls) withSpeakingNote(banner *widget.Banner) fyne.CanvasObject {
+func (s *FloorControls) withSpeakingNote(banner *widget.Banner) fyne.CanvasObject {
 	if s.note == nil {
 		s.note = &noteView{scroll: pane.NewScroll(), window: s.Shell.Window.Canvas()}
 		s.note.ExtendBaseWidget(s.note)

@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/sitting/speakers"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -18,10 +19,17 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
+var _ = shell.Handle(openQuestions)
+
+// openQuestions shows the user's questions and the people whom they can ask.
+func openQuestions(env shell.Env, r route.Questions) {
+	env.Shell.Push(&questionsPage{Env: env, meetingID: r.Meeting, scroll: pane.NewScroll()})
+}
+
 // questionsPage is the screen on which the user chooses whom to ask and sees their own questions.
 type questionsPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	meetingID string
 	data      questionsModel
 	scroll    *widget.Scroll
@@ -96,7 +104,7 @@ func (v *questionsPage) questionPanel(q speakers.QuestionRow) fyne.CanvasObject 
 	objects := []fyne.CanvasObject{widget.NewText(status, widget.StyleSecondary), widget.NewText(q.Text, widget.StyleBody)}
 	if q.CanWithdraw {
 		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("question.withdraw"), widget.ButtonTinted, func() {
-			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.WithdrawQuestion{Item: v.data.View.Item, Question: q.ID}))
+			v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.WithdrawQuestion{Item: v.data.View.Item, Question: q.ID}))
 		})))
 	}
 

@@ -15,8 +15,8 @@ import (
 
 // raisedHandsPage is the screen on which a secretary adds people who raised a hand to the speaker queue.
 type raisedHandsPage struct {
-	shell.PanelView
-	*Area
+	pane.PanelView
+	shell.Env
 	meetingID string
 	data      raisedHandsModel
 	scroll    *widget.Scroll
@@ -28,8 +28,8 @@ type raisedHandsModel struct {
 	People       []device.PersonRow
 }
 
-func newRaisedHandsPage(a *Area, meetingID string) *raisedHandsPage {
-	return &raisedHandsPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}
+func newRaisedHandsPage(env shell.Env, meetingID string) *raisedHandsPage {
+	return &raisedHandsPage{Env: env, meetingID: meetingID, scroll: pane.NewScroll()}
 }
 
 func (v *raisedHandsPage) Model() any {
@@ -63,7 +63,7 @@ func (v *raisedHandsPage) Draw() fyne.CanvasObject {
 }
 
 func (v *raisedHandsPage) addToSpeakerQueue(p device.PersonRow) {
-	err := v.Commands.Submit(v.meetingID, meeting.RequestFloor{Item: v.data.Item, Person: p.ID, Type: floor.NewPoint})
+	err := v.Device.Submit(v.meetingID, meeting.RequestFloor{Item: v.data.Item, Person: p.ID, Type: floor.NewPoint})
 	v.Shell.ShowCommandResult(err)
 	if err == nil {
 		v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "floor.entered", p.Name)

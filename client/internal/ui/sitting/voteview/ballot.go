@@ -18,25 +18,11 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/sitting/ballotsheet"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/protocol"
 )
-
-// BallotActions is the part of the vote service that Ballot uses.
-type BallotActions interface {
-	// ActiveBallots returns the votes that currently need this user's attention.
-	ActiveBallots() []votes.BallotView
-	// Ballot returns the view of one current or earlier vote.
-	Ballot(vote agenda.VoteRef) (votes.BallotView, bool)
-	// CastBallot casts a ballot.
-	CastBallot(vote agenda.VoteRef, b poll.Ballot) error
-	// CheckIn records the user as present at the sitting in progress.
-	CheckIn(meetingID string) error
-	OwnOpinionForm(vote agenda.VoteRef) protocol.Request[protocol.File]
-	Download(request protocol.Request[protocol.File], done func(protocol.File, error))
-}
 
 // ballotStep is the user's progress in casting a ballot.
 type ballotStep int
@@ -50,12 +36,11 @@ const (
 // Ballot is the overlay shown above all screens while the user is asked to vote. It preserves the user's input: other
 // votes wait, and the screen below keeps its position. All methods must be called on the main goroutine.
 type Ballot struct {
-	actions    BallotActions
+	actions    *votes.Service
 	draftStore pane.DraftStore
-	// OnViewDocument is called to open the document that the vote is about, after the ballot has been minimised.
-	OnViewDocument func(ballot votes.BallotView)
-	// SaveFile lets the user save the form of their written opinion. It is nil if saving is not supported.
-	SaveFile FileSaver
+	// onViewDocument opens the document that the vote is about, after the ballot has been minimised.
+	onViewDocument func(ballot votes.BallotView)
+	saveFile       FileSaver
 
 	lifecycle *pane.Lifecycle
 	overlay   *overlay
@@ -88,11 +73,14 @@ type Ballot struct {
 	countLabel     *widget.Text
 }
 
-// NewBallot creates the overlay for a canvas. It stays empty until Refresh finds a vote.
-func NewBallot(c fyne.Canvas, actions BallotActions, store pane.DraftStore) *Ballot {
+// NewBallot creates the overlay for a window. It stays empty until Refresh finds a vote. onViewDocument opens the page that a vote is
+// about.
+func NewBallot(env shell.Env, onViewDocument func(votes.BallotView)) *Ballot {
 	b := &Ballot{
-		actions:                         actions,
-		draftStore:                      store,
+		actions:                         env.Votes,
+		draftStore:                      env.Drafts,
+		onViewDocument:                  onViewDocument,
+		saveFile:                        env.Shell.Files.Save,
 		statesOfDismissedVotes:          map[agenda.VoteRef]meeting.VoteState{},
 		reminderCountsOfSnoozedOpinions: map[agenda.VoteRef]int{},
 		drafts:                          ballotDrafts{},
@@ -100,7 +88,7 @@ func NewBallot(c fyne.Canvas, actions BallotActions, store pane.DraftStore) *Bal
 		voterList:                       newNameList(8),
 	}
 
-	b.overlay = newOverlay(c, b.back)
+	b.overlay = newOverlay(env.Shell.Window.Canvas(), b.back)
 	return b
 }
 
@@ -183,7 +171,7 @@ func (b *Ballot) dismiss() {
 	b.Refresh()
 }
 
-// Refresh shows the controller's current state. It rebuilds the page only if something changed.
+// Refresh shows the current state. It rebuilds the page only if something changed.
 func (b *Ballot) Refresh() {
 	if b.isShown {
 		v, ok := b.actions.Ballot(b.view.VoteRef)
@@ -322,8 +310,18 @@ func (b *Ballot) setView(v votes.BallotView) {
 	b.reminderCount = v.ReminderCount
 }
 
-// model returns everything that the page depends on, except the time and turnout, which are updated in place.
-func (b *Ballot) model() any {
+// ballotModel is everything that the ballot shows, except the time and turnout, which are updated in place.
+type ballotModel struct {
+	view                        votes.BallotView
+	step                        ballotStep
+	errorCode                   string
+	minimized, opinionFormSaved bool
+	// The ballot is not on a Stack, so it follows the display itself. A banner has one of four layouts, by the width of the window.
+	settings pane.DisplaySettings
+	isNarrow [3]bool
+}
+
+func (b *Ballot) model() ballotModel {
 	v := b.view
 	v.ClosesAt = time.Time{}
 	v.VotedCount = 0
@@ -334,12 +332,19 @@ func (b *Ballot) model() any {
 		v.Status.ConnState = session.ConnLive
 	}
 
-	model := []any{v, b.step, b.minimized, device.ErrorCode(b.lastErr), b.opinionFormSaved, i18n.CurrentLanguage(), currentScale()}
+	m := ballotModel{
+		view:             v,
+		step:             b.step,
+		errorCode:        device.ErrorCode(b.lastErr),
+		minimized:        b.minimized,
+		opinionFormSaved: b.opinionFormSaved,
+		settings:         pane.CurrentDisplaySettings(),
+	}
 	if b.minimized { // a page adapts to the window by itself
-		model = append(model, b.isNarrowerThan(240), b.isNarrowerThan(420), b.isNarrowerThan(600))
+		m.isNarrow = [3]bool{b.isNarrowerThan(240), b.isNarrowerThan(420), b.isNarrowerThan(600)}
 	}
 
-	return model
+	return m
 }
 
 // updateCounters updates the remaining time and the turnout.
@@ -413,7 +418,5 @@ func (b *Ballot) changeBallot() {
 // viewDocument minimises the ballot and opens the page that the vote is about.
 func (b *Ballot) viewDocument() {
 	b.minimize()
-	if b.OnViewDocument != nil {
-		b.OnViewDocument(b.view)
-	}
+	b.onViewDocument(b.view)
 }

@@ -19,41 +19,21 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/protocol"
 )
-
-// ChairActions is the part of the vote service needed to run votes.
-type ChairActions interface {
-	ListVotes(meetingID string) votes.VoteListView
-	// ItemVotes lists the votes of one item, or of the running item for "".
-	ItemVotes(meetingID string, item meeting.ItemID) votes.VoteListView
-	// RefreshVoteStatus asks the server which voters are ready. The panel repeats the call while it lists them.
-	RefreshVoteStatus(vote agenda.VoteRef)
-	ExtendVote(vote agenda.VoteRef, extra time.Duration) error
-	// RepeatVote prepares the next round and returns the new vote.
-	RepeatVote(vote agenda.VoteRef, asOpenVote bool) (newVote agenda.VoteRef, err error)
-	// EligibleVoters lists the people who see an item.
-	EligibleVoters(meetingID string, item meeting.ItemID) votes.EligibleVoters
-	PossibleTellers(vote agenda.VoteRef) []votes.EligibleVoter
-	// ManualTally returns the manual tally form. ok is false if this user has none.
-	ManualTally(vote agenda.VoteRef) (tally votes.ManualTallyView, ok bool)
-	// CastBallotFor enters a ballot on behalf of someone who votes orally.
-	CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error
-	Download(request protocol.Request[protocol.File], done func(protocol.File, error))
-}
 
 // voteTimeExtension is the time that one tap adds to a vote.
 const voteTimeExtension = 2 * time.Minute
 
 // ChairPanel is the panel for running the votes of the current item. All methods must be called on the main goroutine.
 type ChairPanel struct {
-	actions                      ChairActions
+	actions                      *votes.Service
 	commands                     device.Submitter
 	draftStore                   pane.DraftStore
 	meetingID                    string
-	saveFile                     FileSaver // nil if saving is not supported
+	saveFile                     FileSaver
 	lifecycle                    *pane.Lifecycle
 	stack                        *pane.Stack
 	view                         votes.VoteListView
@@ -69,23 +49,21 @@ type ChairPanel struct {
 	cachedVoteListButtons map[voteListButtonCacheKey]*widget.Button
 }
 
-// NewChairPanel creates the panel for the meeting with the given ID. save may be nil.
-func NewChairPanel(actions ChairActions, commands device.Submitter, drafts pane.DraftStore, meetingID string, save FileSaver) *ChairPanel {
+// NewChairPanel creates the panel for the meeting with the given ID.
+func NewChairPanel(env shell.Env, meetingID string) *ChairPanel {
 	return &ChairPanel{
-		actions:      actions,
-		commands:     commands,
-		draftStore:   drafts,
+		actions:      env.Votes,
+		commands:     env.Device,
+		draftStore:   env.Drafts,
 		meetingID:    meetingID,
-		saveFile:     save,
+		saveFile:     env.Shell.Files.Save,
+		stack:        env.Shell.Host.Stack,
 		lifecycle:    pane.NewLifecycle(),
 		voterList:    newNameList(8),
 		eligibleList: newNameList(4),
 		notVotedList: newNameList(4),
 	}
 }
-
-// Attach sets the stack on which the panel opens its pages.
-func (c *ChairPanel) Attach(stack *pane.Stack) { c.stack = stack }
 
 // Close releases the panel and ignores later server replies.
 func (c *ChairPanel) Close() { c.lifecycle.End() }
@@ -226,20 +204,31 @@ func findVote(all []votes.VoteRow, vote agenda.VoteRef) (votes.VoteRow, bool) {
 	return all[i], true
 }
 
+type votePageModel struct {
+	vote                  votes.VoteRow
+	isOffline             bool
+	errorCode, successKey string // see statusBanners
+}
+
 // OpenVotePage opens the page of one vote on top of the console.
 func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
-	part := pane.NewSpaceFillingComponent()
-	refresh := func() bool {
+	var m votePageModel
+	load := func() (any, bool) {
 		c.actions.RefreshVoteStatus(vote)
 		list := c.actions.ItemVotes(c.meetingID, vote.Item)
 		r, ok := findVote(list.Votes, vote)
-		if ok {
-			followTimeLeft(c.timeLeftChip, liveDeadline(r))
-			isOffline := list.Status.ConnState.IsDisconnected()
-			part.RebuildIfChanged([]any{r, isOffline, device.ErrorCode(c.lastErr), c.successMessageTranslationKey},
-				func() fyne.CanvasObject { return c.buildVotePage(r, isOffline) })
+		if !ok {
+			return nil, false
 		}
-		return ok
+
+		followTimeLeft(c.timeLeftChip, liveDeadline(r))
+		m = votePageModel{
+			vote:       r,
+			isOffline:  list.Status.ConnState.IsDisconnected(),
+			errorCode:  device.ErrorCode(c.lastErr),
+			successKey: c.successMessageTranslationKey,
+		}
+		return m, true
 	}
 
 	c.lastErr = nil
@@ -258,9 +247,7 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 	c.eligibleList.AllowsTable = c.isAtDesk
 	c.notVotedList.AllowsTable = c.isAtDesk
 
-	if refresh() {
-		c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
-	}
+	c.stack.Push(&pane.Page{Load: load, Build: func() fyne.CanvasObject { return c.buildVotePage(m.vote, m.isOffline) }})
 }
 
 func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.CanvasObject {

@@ -2,6 +2,7 @@ package voteview
 
 import (
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -14,23 +15,16 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 )
 
-// SecretaryActions is the part of the vote service that prepares votes.
-type SecretaryActions interface {
-	PrepareVote(meetingID string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error
-	VoteForm(vote agenda.VoteRef) (votes.VoteForm, bool)
-	// EligibleVoters lists the people who can be given a vote on an item.
-	EligibleVoters(meetingID string, item meeting.ItemID) votes.EligibleVoters
-}
-
 // SecretaryPanel is the panel in which the secretary prepares the votes of an agenda item. All methods must be called
 // on the main goroutine.
 type SecretaryPanel struct {
-	actions        SecretaryActions
+	actions        *votes.Service
 	committeeRules func() admin.RulesView
 	chairPanel     *ChairPanel // provides the vote pages
 	component      *pane.Component
@@ -43,25 +37,19 @@ type SecretaryPanel struct {
 	lastForm       *voteForm // the form that was opened last, or nil
 }
 
-// NewSecretaryPanel creates the panel. It takes ownership of chair and sets its meeting ID. rules returns the
-// voting rules of a meeting's body.
-func NewSecretaryPanel(actions SecretaryActions, chair *ChairPanel, rules func(meetingID string) admin.RulesView) *SecretaryPanel {
+// NewSecretaryPanel creates the panel. The caller must call Close.
+func NewSecretaryPanel(env shell.Env) *SecretaryPanel {
 	d := &SecretaryPanel{
-		actions:      actions,
-		chairPanel:   chair,
+		actions:      env.Votes,
+		chairPanel:   NewChairPanel(env, ""),
+		stack:        env.Shell.Host.Stack,
 		component:    pane.NewComponent(),
 		timeLeftChip: newTimeLeftChip(),
 	}
 
-	chair.isAtDesk = true
-	d.committeeRules = func() admin.RulesView { return rules(d.meetingID) }
+	d.chairPanel.isAtDesk = true
+	d.committeeRules = func() admin.RulesView { return env.RoomAdmin.MeetingRules(d.meetingID) }
 	return d
-}
-
-// Attach sets the stack on which the panel opens its pages.
-func (d *SecretaryPanel) Attach(stack *pane.Stack) {
-	d.stack = stack
-	d.chairPanel.Attach(stack)
 }
 
 // Object returns the panel, for display below the item.
@@ -70,13 +58,29 @@ func (d *SecretaryPanel) Object() fyne.CanvasObject { return d.component.Object(
 // Close releases the panel and ignores later server replies.
 func (d *SecretaryPanel) Close() { d.chairPanel.Close() }
 
+type secretaryModel struct {
+	item                    meeting.ItemID
+	canReadItem, canPrepare bool
+	cards                   []voteCardModel
+	total                   int // votes of all items
+	errorCode               string
+}
+
+// voteCardModel is what the panel shows of a vote. The votes.VoteRow itself changes with every voter's connection.
+type voteCardModel struct {
+	question, summary              string
+	state                          meeting.VoteState
+	closesAt                       time.Time
+	canEdit, canRemove, lacksDraft bool
+}
+
 // Refresh shows the votes of an item and reports whether anything was rebuilt.
 func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	before := d.item.Documents
 	d.meetingID = meetingID
 	d.item = item
 
-	if f := d.lastForm; f != nil && d.stack.Top().Object == f.page {
+	if f := d.lastForm; f != nil && d.stack.Top() == f.stackPage {
 		f.followDocuments(before)
 	}
 
@@ -85,16 +89,27 @@ func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	d.chairPanel.view = d.view
 
 	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r votes.VoteRow) bool { return r.Item != item.ID })
-	var model []any
+	m := secretaryModel{
+		item:        item.ID,
+		canReadItem: item.CanReadDocuments,
+		canPrepare:  d.view.CanPrepareVote,
+		total:       d.view.Total,
+		errorCode:   device.ErrorCode(d.lastErr),
+	}
 	for _, r := range rows {
-		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove, r.ClosesAt, d.lacksDraft(r))
+		m.cards = append(m.cards, voteCardModel{
+			question:   r.Question,
+			summary:    voteSummary(r),
+			state:      r.State,
+			closesAt:   r.ClosesAt,
+			canEdit:    r.CanEdit,
+			canRemove:  r.CanRemove,
+			lacksDraft: d.lacksDraft(r),
+		})
 		followTimeLeft(d.timeLeftChip, liveDeadline(r))
 	}
 
-	return d.component.RebuildIfChanged(
-		append(model, d.view.Total, item.ID, item.CanReadDocuments, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)),
-		func() fyne.CanvasObject { return d.build(rows) },
-	)
+	return d.component.RebuildIfChanged(m, func() fyne.CanvasObject { return d.build(m, rows) })
 }
 
 // NextStep leads to the vote that is being taken on the running item, or is zero if there is none.
@@ -116,37 +131,38 @@ func (d *SecretaryPanel) showCommandResult(err error) {
 	d.Refresh(d.meetingID, d.item)
 }
 
-func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
-	hasContent := d.view.CanPrepareVote || len(rows) > 0
-	if d.item.ID == "" || !d.item.CanReadDocuments || !hasContent {
+func (d *SecretaryPanel) build(m secretaryModel, rows []votes.VoteRow) fyne.CanvasObject {
+	hasContent := m.canPrepare || len(rows) > 0
+	if m.item == "" || !m.canReadItem || !hasContent {
 		return nil
 	}
 
 	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleCardTitle)}
-	for _, r := range rows {
+	for i, r := range rows {
+		shown := m.cards[i]
 		card := widget.CardData{
-			Title:      r.Question,
-			Subtitle:   voteSummary(r),
+			Title:      shown.question,
+			Subtitle:   shown.summary,
 			Chips:      cardChips(r, d.timeLeftChip),
 			ChipsBelow: true,
 		}
-		if r.State == meeting.Prepared { // the usual state here
+		if shown.state == meeting.Prepared { // the usual state here
 			card.Chips = card.Chips[1:]
 		}
 
 		objects = append(objects, widget.NewCard(card, func() { d.openVotePage(r) }))
-		if d.lacksDraft(r) {
+		if shown.lacksDraft {
 			objects = append(objects, widget.NewText(i18n.T("vote.desk.no_draft"), widget.StyleSecondary.Colored(theme.NoticeColor)))
 		}
 
 		var buttons []fyne.CanvasObject
-		if r.CanEdit {
+		if shown.canEdit {
 			buttons = append(buttons,
 				widget.NewButton(i18n.T("common.edit"), widget.ButtonPlain, func() { d.editVote(r.VoteRef) }).WithIcon(icons.Pencil),
 			)
 		}
 
-		if r.CanRemove {
+		if shown.canRemove {
 			buttons = append(buttons,
 				widget.NewButton(i18n.T("common.delete"), widget.ButtonPlain, func() { d.confirmRemove(r) }).WithIcon(icons.Trash2),
 			)
@@ -158,16 +174,16 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	}
 
 	links := widget.NewWrappingRow(4)
-	if d.view.CanPrepareVote {
+	if m.canPrepare {
 		links.Add(widget.NewButton(i18n.T("vote.desk.add"), widget.ButtonPlain, func() {
 			const template = meeting.TemplateResolution
 			d.openForm("", votes.VoteForm{Template: template, Mode: poll.NamesShownLive, Rule: d.defaultRule(template)})
 		}).WithIcon(icons.Plus))
 	}
 
-	if len(rows) < d.view.Total {
+	if len(rows) < m.total {
 		links.Add(
-			widget.NewButton(i18n.T("vote.chair.all", d.view.Total), widget.ButtonPlain, d.chairPanel.OpenAllVotes).WithIcon(icons.List),
+			widget.NewButton(i18n.T("vote.chair.all", m.total), widget.ButtonPlain, d.chairPanel.OpenAllVotes).WithIcon(icons.List),
 		)
 	}
 

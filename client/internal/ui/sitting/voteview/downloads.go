@@ -43,7 +43,7 @@ func (c *ChairPanel) addDownloadButtons(
 	vote votes.VoteRow,
 	add func(enabled bool, key string, kind widget.ButtonKind, icon icons.Name, action func()),
 ) {
-	saves := vote.Result != nil && c.saveFile != nil
+	saves := vote.Result != nil
 	protocolAs := func(format string) func() {
 		return func() {
 			c.actions.Download(protocol.GetVoteRecord.At(vote.Args()...).Query("format", format), c.saveDownload)
@@ -148,7 +148,7 @@ func buildVoterBallotRow(v votes.VoterWithChoice, downloadForm func(votes.VoterW
 // newOpinionFormDownloader returns a function that downloads one person's opinion form, or nil if this user may not do
 // that.
 func (c *ChairPanel) newOpinionFormDownloader(vote votes.VoteRow) func(votes.VoterWithChoice) {
-	if !vote.IsWrittenOpinion || !vote.UserManagesVote || c.saveFile == nil {
+	if !vote.IsWrittenOpinion || !vote.UserManagesVote {
 		return nil
 	}
 	return func(v votes.VoterWithChoice) {
@@ -159,7 +159,7 @@ func (c *ChairPanel) newOpinionFormDownloader(vote votes.VoteRow) func(votes.Vot
 // buildDownloadOwnOpinionButton returns the button that downloads the user's own submitted opinion form.
 func (b *Ballot) buildDownloadOwnOpinionButton() []fyne.CanvasObject {
 	v := b.view
-	if !v.IsWrittenOpinion || b.SaveFile == nil || v.BallotState != votes.BallotCounted || v.State == meeting.Cancelled {
+	if !v.IsWrittenOpinion || v.BallotState != votes.BallotCounted || v.State == meeting.Cancelled {
 		return nil
 	}
 
@@ -194,7 +194,7 @@ func (b *Ballot) downloadOpinionForm() {
 			if b.view.VoteRef != at || !b.IsModal() {
 				level = layer.Dialog // the file chooser must not cover the next vote
 			}
-			layer.OpenFrom(level, func() { b.SaveFile(file.Name, file.Data, onDone) })
+			layer.OpenFrom(level, func() { b.saveFile(file.Name, file.Data, onDone) })
 		})
 	})
 }

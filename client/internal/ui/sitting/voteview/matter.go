@@ -245,7 +245,7 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 		c.showCommandResult(c.commands.Submit(vote.Meeting, command))
 	})
 	footer := widget.Column(theme.Gap, headField.Object(), widget.DialogButtons(save))
-	c.stack.Push(pane.Page{IsPanel: c.isAtDesk, Object: pane.FormLayout(i18n.T("vote.chair.tellers"), func() { c.stack.Back() }, footer,
+	c.stack.Push(&pane.Page{IsPanel: c.isAtDesk, Object: pane.FormLayout(i18n.T("vote.chair.tellers"), func() { c.stack.Back() }, footer,
 		widget.NewText(i18n.T("vote.chair.tellers_help"), widget.StyleSecondary), newNameList(4).Object(rows))})
 }
 
@@ -322,5 +322,5 @@ func (c *ChairPanel) askForReason(vote votes.VoteRow, title string, command func
 		leave()
 	}), widget.NewButton(title, widget.ButtonDestructive, submit))
 	sheet := pane.FormLayout(title, leave, buttons, widget.NewText(vote.Question, widget.StyleCardTitle), field)
-	c.stack.Push(pane.Page{Object: sheet, InitialFocus: field.Focusable(), IsPanel: c.isAtDesk})
+	c.stack.Push(&pane.Page{Object: sheet, Focus: field.Focusable(), IsPanel: c.isAtDesk})
 }

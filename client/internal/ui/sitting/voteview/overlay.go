@@ -17,8 +17,6 @@ import (
 	"phonghop/client/internal/ui/sitting/ballotsheet"
 )
 
-func currentScale() float32 { return theme.Scale() }
-
 func newTimeLeftChip() *widget.Chip {
 	return widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
 }

@@ -34,37 +34,42 @@ type tallyHost struct {
 
 // form checks the counts against the attendance before sending them.
 type form struct {
-	host                   tallyHost
-	view                   votes.ManualTallyView
-	countFields            []*input.TextField
-	grades                 []gradeCountFields // replaces counts for the method Grade
-	ballotsCastField       *input.TextField   // nil if every hand counts for one of the options
-	invalidField           *input.TextField   // nil if ballotsCastField is
-	blankField             *input.TextField   // nil unless a paper ballot can have several marks; it may stay empty
-	blankText              *widget.Text       // nil unless the vote is secret
-	issuedField            *input.TextField   // nil unless the vote is secret; it may stay empty
-	reasonField            *input.TextField   // nil unless this is a correction
-	sumText                *widget.Text
-	chairmanVoteComponent  *pane.Component
-	errorBanner            *pane.Component
-	optionChosenByChairman int // option that the Chairman voted for, or -1 if not given
-	needsChairmanVote      bool
-	page                   fyne.CanvasObject
-	draft                  *pane.Draft
+	host                  tallyHost
+	view                  votes.ManualTallyView
+	countFields           []*input.TextField
+	grades                []gradeCountFields // replaces counts for the method Grade
+	ballotsCastField      *input.TextField   // nil if every hand counts for one of the options
+	invalidField          *input.TextField   // nil if ballotsCastField is
+	blankField            *input.TextField   // nil unless a paper ballot can have several marks; it may stay empty
+	blankText             *widget.Text       // nil unless the vote is secret
+	issuedField           *input.TextField   // nil unless the vote is secret; it may stay empty
+	reasonField           *input.TextField   // nil unless this is a correction
+	sumText               *widget.Text
+	chairmanVoteComponent *pane.Component
+	errorBanner           *pane.Component
+	chairmanVote          chairmanVote
+	page                  fyne.CanvasObject
+	draft                 *pane.Draft
+}
+
+// chairmanVote is how the Chairman voted, which is asked for only if it breaks a tie.
+type chairmanVote struct {
+	isNeeded bool
+	option   int // -1 if not given
 }
 
 // openTallyForm pushes the form on the host's stack. It must be called on the main goroutine.
 func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 	f := &form{
-		host:                   host,
-		view:                   view,
-		chairmanVoteComponent:  pane.NewComponent(),
-		errorBanner:            pane.NewComponent(),
-		optionChosenByChairman: -1,
-		sumText:                widget.NewText("", widget.StyleStrong),
+		host:                  host,
+		view:                  view,
+		chairmanVoteComponent: pane.NewComponent(),
+		errorBanner:           pane.NewComponent(),
+		chairmanVote:          chairmanVote{option: -1},
+		sumText:               widget.NewText("", widget.StyleStrong),
 	}
 	if view.CurrentTally != nil {
-		f.optionChosenByChairman = view.CurrentTally.Chairman
+		f.chairmanVote.option = view.CurrentTally.Chairman
 	}
 
 	f.createFields()
@@ -118,9 +123,9 @@ func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 	f.draft = pane.NewDraft(host.Drafts, host.DraftKey, f.allFields()...)
 	f.onChanged()
 
-	page := pane.Page{Object: f.page, OnBack: f.closeForm, IsPanel: host.IsPanel}
+	page := &pane.Page{Object: f.page, OnBack: f.closeForm, IsPanel: host.IsPanel}
 	if !render.IsPhoneOrTablet() {
-		page.InitialFocus = f.firstField().Focusable()
+		page.Focus = f.firstField().Focusable()
 	}
 
 	host.Stack.Push(page)
@@ -286,10 +291,9 @@ func (f *form) onChanged() {
 		f.blankText.SetText(i18n.T("vote.figures.valid_and_blank", max(0, entered.Cast-entered.Invalid-blank), blank))
 	}
 
-	asks := f.view.NeedsChairmanVote(entered.Counts)
-	f.needsChairmanVote = asks
-	f.chairmanVoteComponent.RebuildIfChanged([]any{asks, f.optionChosenByChairman}, func() fyne.CanvasObject {
-		if !asks {
+	f.chairmanVote.isNeeded = f.view.NeedsChairmanVote(entered.Counts)
+	f.chairmanVoteComponent.RebuildIfChanged(f.chairmanVote, func() fyne.CanvasObject {
+		if !f.chairmanVote.isNeeded {
 			return nil
 		}
 		return f.buildChairmanVoteChoice()
@@ -308,15 +312,15 @@ func (f *form) buildChairmanVoteChoice() fyne.CanvasObject {
 	}
 
 	labels = append(labels, i18n.T("vote.figures.chairman_unknown"))
-	chosen := f.optionChosenByChairman
+	chosen := f.chairmanVote.option
 	if chosen < 0 {
 		chosen = len(labels) - 1
 	}
 
 	choice := input.NewChoice(labels, chosen, func(i int) {
-		f.optionChosenByChairman = i
+		f.chairmanVote.option = i
 		if i == len(f.view.Choices) {
-			f.optionChosenByChairman = -1
+			f.chairmanVote.option = -1
 		}
 		f.onChanged()
 	})
@@ -362,8 +366,8 @@ func (f *form) readBallots(out *poll.ManualTally) (invalidField *input.TextField
 // readTally returns the counts, or the first invalid field with its error message set.
 func (f *form) readTally() (out poll.ManualTally, invalidField *input.TextField) {
 	out = poll.ManualTally{Counts: []int{}, Chairman: -1}
-	if f.needsChairmanVote { // the choice is remembered, but sent only if it breaks a tie
-		out.Chairman = f.optionChosenByChairman
+	if f.chairmanVote.isNeeded { // the choice is remembered, but sent only if it breaks a tie
+		out.Chairman = f.chairmanVote.option
 	}
 
 	refuse := func(field *input.TextField, key string, values ...any) (poll.ManualTally, *input.TextField) {

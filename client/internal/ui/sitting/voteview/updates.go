@@ -40,7 +40,7 @@ func (u *voteOutcomeTracker) track(v votes.BallotView) {
 
 // update detects what changed in the tracked votes since the last call. If several have an outcome, the latest vote
 // becomes pending.
-func (u *voteOutcomeTracker) update(actions BallotActions) {
+func (u *voteOutcomeTracker) update(actions *votes.Service) {
 	newest := -1
 	for at, p := range u.trackedVotes {
 		v, ok := actions.Ballot(at)

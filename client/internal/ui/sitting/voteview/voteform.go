@@ -39,6 +39,7 @@ type voteForm struct {
 	body                  *pane.Component
 	errorBanner           *pane.Component
 	page                  fyne.CanvasObject
+	stackPage             pane.View       // shows page
 	rebuildCounter        int             // incremented to force a rebuild of body
 	voteJSONBeforeEditing json.RawMessage // the vote before editing
 }
@@ -106,12 +107,13 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 		v.body.Object(),
 	)
 
-	page := pane.Page{Object: v.page, OnBack: v.closeForm}
+	page := &pane.Page{Object: v.page, OnBack: v.closeForm}
 	if !render.IsPhoneOrTablet() {
-		page.InitialFocus = v.questionField.Focusable()
+		page.Focus = v.questionField.Focusable()
 	}
 
 	d.stack.Push(page)
+	v.stackPage = page
 	d.lastForm = v
 }
 

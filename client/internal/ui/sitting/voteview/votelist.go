@@ -22,25 +22,32 @@ const maxListedDisconnectedVoters = 6
 
 // OpenAllVotes opens the list of all votes of the meeting on top of the console.
 func (c *ChairPanel) OpenAllVotes() {
-	part := pane.NewSpaceFillingComponent()
+	var model struct {
+		rows      []votes.VoteRow
+		errorCode string
+	}
+
 	timeLeft := newTimeLeftChip()
-	refresh := func() bool {
-		rows := c.actions.ListVotes(c.meetingID).Votes
-		for _, r := range rows {
+	load := func() (any, bool) {
+		model.rows = c.actions.ListVotes(c.meetingID).Votes
+		model.errorCode = device.ErrorCode(c.lastErr)
+		for _, r := range model.rows {
 			if canStartVote(r) || r.State == meeting.AcceptingBallots {
 				c.actions.RefreshVoteStatus(r.VoteRef)
 			}
 			followTimeLeft(timeLeft, liveDeadline(r))
 		}
-		part.RebuildIfChanged([]any{rows, device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.buildVoteList(rows, timeLeft) })
-		return true
+		return model, true
 	}
 
 	c.lastErr = nil
 	c.successMessageTranslationKey = ""
 	c.cachedVoteListButtons = map[voteListButtonCacheKey]*widget.Button{}
-	refresh()
-	c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh, IsPanel: theme.HasMouseDensity()})
+	c.stack.Push(&pane.Page{
+		IsPanel: theme.HasMouseDensity(),
+		Load:    load,
+		Build:   func() fyne.CanvasObject { return c.buildVoteList(model.rows, timeLeft) },
+	})
 }
 
 // canStartVote reports whether this user can now show the question of a live vote or open the vote.

@@ -73,7 +73,7 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 
 	sheet := ballotsheet.New()
 	sheet.SetPage(page)
-	c.stack.Push(pane.Page{Object: sheet, IsPanel: c.isAtDesk})
+	c.stack.Push(&pane.Page{Object: sheet, IsPanel: c.isAtDesk})
 }
 
 // enteredBallotRows lists the entered ballots, so that a secretary can check and correct them.

@@ -1,0 +1,2 @@
+// Package taskscreen implements the screens for assigning, tracking and reporting on tasks.
+package taskscreen

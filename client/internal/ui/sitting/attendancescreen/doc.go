@@ -1,0 +1,3 @@
+// Package attendancescreen implements the attendance list, the seating plan, and the prompt that calls a guest into
+// the room.
+package attendancescreen

@@ -1,0 +1,3 @@
+// Package minutesscreen implements the secretary's tab for the proceedings, with the notes of a discussion, and the
+// conclusions of agenda items.
+package minutesscreen

@@ -1,0 +1,2 @@
+// Package projectorscreen implements the view for the room's shared screen (Page).
+package projectorscreen

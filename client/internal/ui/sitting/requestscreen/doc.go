@@ -1,0 +1,2 @@
+// Package requestscreen implements service calls (requests for help during a meeting) and announcements.
+package requestscreen
