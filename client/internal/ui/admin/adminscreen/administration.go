@@ -57,7 +57,7 @@ func openScreen(env shell.Env, id string) {
 		host:    deskui.NewPrintingHost(env),
 		list:    pane.NewSpaceFillingComponent(),
 		header:  pane.NewComponent(),
-		banners: pane.NewComponent(),
+		banners: pane.NewSpaceFillingComponent(),
 		body:    container.New(pane.FillLayout{}),
 	}
 
@@ -65,7 +65,7 @@ func openScreen(env shell.Env, id string) {
 	s.units = units.New(env, s.host, s.room)
 	s.rules = rules.New(s.host, env.RoomAdmin)
 
-	s.page = widget.NewTopMiddleBottomLayout(s.header.Object(), s.body, s.banners.Object())
+	s.page = widget.NewTopMiddleBottomLayout(s.header.Object(), s.banners.Object(), nil)
 	s.besideList = container.NewStack(s.page)
 	s.base = container.New(splitLayout{s: s}, s.list.Object(), s.besideList, widget.Divider())
 	env.Shell.Push(s)
@@ -175,7 +175,9 @@ func (s *Screen) Model() any {
 	s.view.Refresh()
 	status := agenda.Status{ConnState: meetings.Status.ConnState, EndErrorCode: meetings.Status.EndErrorCode}
 
-	changed := s.banners.RebuildIfChanged(status, func() fyne.CanvasObject { return section.Footer(deskui.ConnectionBanners(status)...) })
+	changed := s.banners.RebuildIfChanged(status, func() fyne.CanvasObject {
+		return widget.WithNotices(s.body, pane.BannerStack(deskui.ConnectionBanners(status)))
+	})
 	if s.refreshHeader(allowed.ofSection(s.tab.sectionKey).pages()) || changed {
 		s.page.Refresh()
 	}
