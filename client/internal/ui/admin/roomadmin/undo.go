@@ -227,13 +227,35 @@ func (e *formEditTracker[F]) sendChanges(edited F, done func(error)) bool {
 
 	base := e.base
 	e.set(want, e.pages.host.Lifecycle.MainThreadCallback(func(err error) {
-		if err == nil {
-			e.recordUndoStep(now, want, base, edited)
+		if err != nil {
+			done(err)
+			return
 		}
-		done(err)
+
+		e.awaitUpdate(now, time.Now().Add(maxUpdateWait), func() {
+			e.recordUndoStep(now, want, base, edited)
+			done(nil)
+		})
 	}))
 
 	return true
+}
+
+// The response to a change and the new roster arrive on separate connections, in either order.
+const maxUpdateWait, updatePollInterval = 3 * time.Second, 20 * time.Millisecond
+
+// awaitUpdate calls then once the device's value is no longer old, or at the deadline. The next change starts from that value, and
+// would otherwise undo the one that was just saved.
+func (e *formEditTracker[F]) awaitUpdate(old F, deadline time.Time, then func()) {
+	now, ok := e.current()
+	if (ok && now != old) || time.Now().After(deadline) {
+		then()
+		return
+	}
+
+	time.AfterFunc(updatePollInterval, func() {
+		e.pages.host.Lifecycle.RunOnMainThread(func() { e.awaitUpdate(old, deadline, then) })
+	})
 }
 
 // recordUndoStep adds a saved change to this form's undo step, or starts a new step.
