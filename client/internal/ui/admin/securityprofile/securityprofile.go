@@ -49,7 +49,19 @@ func Approvals(h *pane.Host, service *admin.RoomService) *section.View {
 	view.Actions = func() section.Actions {
 		return section.Actions{Buttons: []widget.MenuItem{section.Action("common.reload", icons.RefreshCw, p.settings.Reload)}}
 	}
-	return view
+
+	// Below the table, the advice would leave no room for the rows on a phone with large text.
+	return view.WithNotices(func() any { return p.hasPendingDevice() }, func() []fyne.CanvasObject {
+		if !p.hasPendingDevice() {
+			return nil
+		}
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("security.pending_help"), "", nil)}
+	})
+}
+
+func (p *page) hasPendingDevice() bool {
+	now := p.settings.Value
+	return now.Profile != security.Standard && slices.ContainsFunc(now.Devices, func(d protocol.DeviceApproval) bool { return !d.Approved })
 }
 
 // send sends a request whose reply is the new settings.
@@ -192,8 +204,6 @@ func (p *page) listDevices() section.Listing {
 			refuse.OnPress = func() {
 				p.confirm(i18n.JoinWithDots(d.Code, person.Name), i18n.T("security.withdraw_help"), refuse.Text, remove)
 			}
-		} else {
-			l.Notes = []fyne.CanvasObject{section.Note(i18n.T("security.pending_help"))}
 		}
 
 		l.Rows = append(l.Rows, table.Row{
