@@ -347,6 +347,8 @@ func (r *Room) Start() {
 		Log:               r.deps.Logger,
 		Installers:        r.services.Installers,
 		Restore:           r.services.Restore,
+		Recovery:          recoveryKeyStore{r.dir},
+		Alerts:            r.recoveryKeyAlert,
 		CheckHealth:       r.health,
 		AdvertisedAddress: func(netip.Addr, netip.Addr) string { return r.AdvertisedAddress },
 		FallbackAddr:      func() string { return r.FallbackAddr },
