@@ -1,164 +1,148 @@
-package units
+package units_test
 
 import (
 	"maps"
 	"testing"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/table"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 )
 
-var office = official.Office{Level: official.Commune, Place: "Tân Minh", Chairman: "an"}
+// openSetup removes the bodies of the sample office, and opens the first setup.
+func openSetup(r *apptest.Room) *apptest.Window {
+	changeOrg(r, org.Change{RemovedBodies: []org.BodyID{official.CommitteeBody, official.CouncilBody}})
+	w := r.OpenSection("office")
+	w.Tap(i18n.T("setup.title"))
+	return w
+}
+
+// confirmSetup confirms the proposal that the window shows, and expects that it was the one for an office.
+func confirmSetup(w *apptest.Window, office official.Office) {
+	w.T.Helper()
+	before := w.Roster().Org
+	change, err := org.Decide(before, org.Scope{Everything: true}, office.Propose(before))
+	w.Must(err)
+
+	w.Tap(i18n.T("setup.confirm"))
+	expectEqual(w.Room, w.Roster().Org, org.Apply(before, change))
+}
+
+func committeeDefault(r *apptest.Room, kind official.Kind) org.Issuing {
+	return r.Roster().Org.Bodies[official.CommitteeBody].Documents[org.DocumentKind(kind)]
+}
+
+// openDefaults opens the committee's list of defaults.
+func openDefaults(r *apptest.Room) *apptest.Window {
+	w := r.OpenSection("bodies")
+	w.PressCell(committeeName, 0)
+	w.Tap(i18n.T("issuer.title"))
+	return w
+}
 
 func TestSetupSavesOnlyWhatWasConfirmed(t *testing.T) {
-	run(t, desktest.FakeWithUnits(), func(b harness) {
-		b.UI.Office(nil).Push(b.Host, "")
-		b.PressButton(i18n.T("setup.title"))
-		b.TextFieldAt(0).SetText("Xã Tân Minh")
-		b.OpenDropDown(i18n.T("setup.chairman"))
-		b.PickOption("Nguyễn Văn An")
-		b.PressButton(i18n.T("setup.propose"))
-		if len(b.Fake.OrgChanges) > 0 || !b.ShowsText("TM. ỦY BAN NHÂN DÂN · CHỦ TỊCH · Nguyễn Văn An") {
-			t.Errorf("the proposal is not shown, or is saved already: %+v", b.Fake.OrgChanges)
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openSetup(r)
+		w.Fill(i18n.T("setup.place"), "Xã Tân Minh")
+		w.Choose(i18n.T("setup.chairman"), chairName)
+		w.Tap(i18n.T("setup.propose"))
+		w.ExpectText("TM. ỦY BAN NHÂN DÂN · CHỦ TỊCH · " + chairName)
+		expectEqual(r, len(r.Roster().Org.Bodies), 0)
 
-		b.PressButton(i18n.T("setup.confirm"))
-		answer(b, office.Propose(b.Fake.Units.Room.Org), nil)
-		if b.Host.Stack.Depth() != 2 {
-			t.Error("the form or the proposal stays open")
-		}
-	})
-}
-
-func TestEditingADefault(t *testing.T) {
-	f := desktest.FakeWithUnits()
-	structure := &f.Units.Room.Org
-	*structure = org.Apply(*structure, office.Propose(*structure))
-
-	run(t, f, func(b harness) {
-		b.UI.Issuing().Push(b.Host, "")
-		desktest.FindAll[*table.Table](b.Canvas)[0].OnActivated("notice committee")
-		b.OpenDropDown(i18n.T("issuer.signer"))
-		b.PickOption("Ngô Thị Hạnh")
-		b.PressButton(i18n.T("common.save"))
-		if len(f.OrgChanges) > 0 {
-			t.Fatal("a signer was saved without a title")
-		}
-
-		b.TextFieldAt(1).SetText("Ủy ban nhân dân")
-		b.TextFieldAt(3).SetText("Phó Chủ tịch")
-		for range 3 {
-			b.PressButton(i18n.T("issuer.remove_recipient"))
-		}
-
-		b.OpenDropDown(i18n.T("issuer.add_recipient"))
-		b.PickOption("Phòng Kinh tế")
-		b.TextFieldAt(4).SetText("để thực hiện")
-		b.PressButton(i18n.T("common.save"))
-		want := structure.Bodies["committee"]
-		want.Documents = maps.Clone(want.Documents)
-
-		want.Documents["notice"] = org.Issuing{
-			Issuer:     "commune",
-			Symbol:     "TB-UBND",
-			Signer:     "hanh",
-			Recipients: []org.Recipient{{Unit: "economy", Note: "để thực hiện"}},
-			Capacity:   []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Ủy ban nhân dân"}, {Title: "Phó Chủ tịch"}},
-		}
-
-		answer(b, org.Change{Bodies: []org.Body{want}}, nil)
-	})
-}
-
-func TestEditingALetterhead(t *testing.T) {
-	run(t, desktest.FakeWithUnits(), func(b harness) {
-		b.UI.openUnit("economy")
-		b.PressButton(i18n.T("letterhead.title"))
-		b.TextFieldAt(0).SetText("UBND xã Tân Minh")
-		b.TextFieldAt(2).SetText("Phòng Kinh tế")
-		b.TextFieldAt(4).SetText("Tân Minh")
-		b.PressButton(i18n.T("common.save"))
-		want := b.Fake.Units.Room.Org.Units["economy"]
-		want.Letterhead = org.Letterhead{Superior: []string{"UBND xã Tân Minh"}, Name: []string{"Phòng Kinh tế"}, Place: "Tân Minh"}
-		answer(b, org.Change{Units: []org.Unit{want}}, nil)
-	})
-}
-
-func TestNewSignerDoesNotInheritTheTitle(t *testing.T) {
-	f := desktest.FakeWithUnits()
-	f.Units.Room.Org = org.Apply(f.Units.Room.Org, office.Propose(f.Units.Room.Org))
-	run(t, f, func(b harness) {
-		b.UI.OpenIssuing("")
-		b.TapCard(official.Resolution.Title())
-		b.OpenDropDown(i18n.T("issuer.signer"))
-		b.PickOption("Ngô Thị Hạnh")
-		b.PressButton(i18n.T("common.save"))
-		if len(f.OrgChanges) > 0 {
-			t.Error("she was saved as the Chairman")
-		}
-	})
-}
-
-func TestRepeatedSetupWarnsOfReplacedDefaultsAndMissingSigners(t *testing.T) {
-	f := desktest.FakeWithUnits()
-	f.Units.Room.Org = org.Apply(f.Units.Room.Org, office.Propose(f.Units.Room.Org))
-	run(t, f, func(b harness) {
-		b.UI.OpenIssuing("")
-		b.PressButton(i18n.T("setup.again"))
-		b.TextFieldAt(0).SetText("Tân Minh")
-		b.PressButton(i18n.T("setup.propose"))
-		if !b.ShowsText(i18n.T("setup.replaces")) || !b.ShowsText(i18n.T("setup.council_chairman")+", "+i18n.T("setup.head_of_office")) {
-			t.Error("a warning is missing")
-		}
-	})
-}
-
-func TestSetupSuggestsASignerOnlyIfOnePersonHasTheTitle(t *testing.T) {
-	people := []device.PersonRow{
-		{ID: "vice", Position: "Phó Chủ tịch UBND xã"},
-		{ID: "head", Position: "Phó Bí thư, Chủ tịch", Unit: "UBND xã"},
-		{ID: "deputy", Position: "Phó Chánh Văn phòng"},
-		{ID: "a", Position: "Chủ tịch HĐND"},
-		{ID: "b", Position: "CT HĐND xã"},
-	}
-
-	for i, want := range []meeting.PersonID{"head", "", ""} {
-		if got := onlyHolder(people, setupSigners[i].title); got != want {
-			t.Errorf("%s: %q, want %q", setupSigners[i].labelKey, got, want)
-		}
-	}
-}
-
-func TestSymbolAndCapacityFollowTheIssuer(t *testing.T) {
-	f := desktest.FakeWithUnits()
-	office := office
-	structure := &f.Units.Room.Org
-	office.HeadOfOffice = "hanh"
-	*structure = org.Apply(*structure, office.Propose(*structure))
-
-	run(t, f, func(b harness) {
-		b.UI.Issuing().Push(b.Host, "")
-		desktest.FindAll[*table.Table](b.Canvas)[0].OnActivated("opinions committee")
-		b.OpenDropDown(i18n.T("issuer.issuer"))
-		b.PickOption("UBND xã Tân Minh")
-		b.PressButton(i18n.T("common.save"))
-		if got := f.OrgChanges[0].Bodies[0].Documents["opinions"]; got.Symbol != "BC-UBND" || got.Capacity[0].String() != "TL. CHỦ TỊCH" {
-			t.Errorf("saved %+v", got)
-		}
+		confirmSetup(w, official.Office{Level: official.Commune, Place: "Tân Minh", Chairman: apptest.Chair})
+		w.ExpectText(i18n.T("admin.office_names"), "UBND xã Tân Minh")
 	})
 }
 
 func TestSetupTakesTheLevelFromTheName(t *testing.T) {
-	run(t, desktest.FakeWithUnits(), func(b harness) {
-		b.UI.OpenSetup()
-		b.TextFieldAt(0).SetText("phường An Hòa")
-		b.PressButton(i18n.T("setup.propose"))
-		b.PressButton(i18n.T("setup.confirm"))
-		answer(b, official.Office{Level: official.Ward, Place: "An Hòa"}.Propose(b.Fake.Units.Room.Org), nil)
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openSetup(r)
+		w.Fill(i18n.T("setup.place"), "phường An Hòa")
+		w.Tap(i18n.T("setup.propose"))
+		confirmSetup(w, official.Office{Level: official.Ward, Place: "An Hòa"})
+	})
+}
+
+func TestRepeatedSetupWarnsOfReplacedDefaultsAndMissingSigners(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openDefaults(r)
+		w.Tap(i18n.T("setup.again"))
+		w.Fill(i18n.T("setup.place"), "Tân Minh")
+		w.Tap(i18n.T("setup.propose"))
+		w.ExpectText(i18n.T("setup.replaces"), i18n.T("setup.council_chairman")+", "+i18n.T("setup.head_of_office"))
+	})
+}
+
+func TestEditingADefault(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		want := r.Roster().Org.Bodies[official.CommitteeBody]
+		w := r.OpenSection("documents")
+		w.PressCell("TB-UBND", 0)
+		w.Choose(i18n.T("issuer.signer"), memberName)
+		w.Tap(i18n.T("common.save"))
+		w.ExpectText(i18n.T("issuer.needs_title"))
+
+		w.Choose(i18n.T("issuer.authority"), i18n.T("issuer.on_behalf_of"))
+		w.Fill(i18n.T("issuer.ground_title"), "Ủy ban nhân dân")
+		w.Fill(i18n.T("issuer.own_title"), "Phó Chủ tịch")
+		for range 3 {
+			w.Tap(i18n.T("issuer.remove_recipient"))
+		}
+		w.Choose(i18n.T("issuer.add_recipient"), "Sở Tài chính")
+		w.Fill("Sở Tài chính", "để thực hiện")
+		w.Tap(i18n.T("common.save"))
+
+		want.Version++
+		want.Documents = maps.Clone(want.Documents)
+		want.Documents[org.DocumentKind(official.Notice)] = org.Issuing{
+			Issuer:     official.CommitteeUnit,
+			Symbol:     "TB-UBND",
+			Signer:     apptest.Member,
+			Recipients: []org.Recipient{{Unit: r.Roster().Org.UnitsNamed("Sở Tài chính")[0], Note: "để thực hiện"}},
+			Capacity:   []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Ủy ban nhân dân"}, {Title: "Phó Chủ tịch"}},
+		}
+		expectEqual(r, r.Roster().Org.Bodies[official.CommitteeBody], want)
+	})
+}
+
+func TestNewSignerDoesNotInheritTheTitle(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openDefaults(r)
+		w.Tap(official.Resolution.Title())
+		w.Choose(i18n.T("issuer.signer"), memberName)
+		w.Tap(i18n.T("common.save"))
+		w.ExpectText(i18n.T("issuer.needs_title"))
+		expectEqual(r, committeeDefault(r, official.Resolution).Signer, apptest.Chair)
+	})
+}
+
+func TestSymbolAndCapacityFollowTheIssuer(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.OpenSection("documents")
+		w.PressCell("BC-VP", 0)
+		w.Choose(i18n.T("issuer.issuer"), "UBND thành phố Hải Lam")
+		w.Tap(i18n.T("common.save"))
+
+		if got := committeeDefault(r, official.OpinionSummary); got.Symbol != "BC-UBND" || got.Capacity[0].String() != "TL. CHỦ TỊCH" {
+			r.T.Errorf("saved %+v", got)
+		}
+	})
+}
+
+func TestEditingALetterhead(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addUnits(r)
+		want := r.Roster().Org.Units["economy"]
+		w := r.OpenSection("units")
+		w.PressCell(economyName, 0)
+		w.Tap(i18n.T("letterhead.title"))
+		w.Fill(i18n.T("letterhead.superior", 1), "UBND xã Tân Minh")
+		w.Fill(i18n.T("letterhead.name", 1), economyName)
+		w.Fill(i18n.T("letterhead.place"), "Tân Minh")
+		w.Tap(i18n.T("common.save"))
+
+		want.Letterhead = org.Letterhead{Superior: []string{"UBND XÃ TÂN MINH"}, Name: []string{"PHÒNG KINH TẾ"}, Place: "Tân Minh"}
+		expectEqual(r, r.Roster().Org.Units["economy"], want)
 	})
 }

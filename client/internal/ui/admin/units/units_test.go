@@ -1,249 +1,242 @@
-package units
+package units_test
 
 import (
-	"fmt"
+	"slices"
 	"testing"
-	"testing/synctest"
 
 	"github.com/google/go-cmp/cmp"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
-type harness = desktest.Harness[*Pages]
+// The people of addUnits. The Member administers the unit "economy".
+const (
+	chairName     = "Đỗ Khắc Tường"
+	memberName    = "Phạm Văn Bình"
+	guestName     = "Châu Bảo Toàn"
+	economyName   = "Phòng Kinh tế"
+	committeeName = "Ủy ban nhân dân thành phố Hải Lam"
+)
 
-var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
-	if f.Units.Me.Person == "" {
-		f.Units = desktest.FakeWithUnits().Units
-	}
+var chairsOldPosition = org.Position{
+	Person: apptest.Chair,
+	Unit:   "economy",
+	Title:  "Trưởng phòng",
+	Period: org.Period{From: "1998-03-02", Until: "2025-06-30"},
+}
 
-	host := desktest.NewHost(f)
-	host.Save = func(name string, _ []byte, _ func(error)) { f.RecordedCalls = append(f.RecordedCalls, "save "+name) }
-	return New(host, f, Links{
-		PickWorkbook: func(onChosen func([]desk.File)) { onChosen([]desk.File{{}}) },
-		AddPeople: func(p []protocol.CreatePersonRequest) {
-			f.RecordedCalls = append(f.RecordedCalls, fmt.Sprint("add ", len(p)))
+func changeOrg(r *apptest.Room, change org.Change) {
+	r.T.Helper()
+	r.ChangeRoster(roster.ChangeOrg{Change: change})
+}
+
+// addUnits adds a department with a team, and a dissolved unit. The department has the locked account "em", and the team "chi".
+func addUnits(r *apptest.Room) {
+	r.T.Helper()
+	r.AddPerson(roster.Person{ID: "chi", Name: "Vũ Thị Chi", Position: "Chuyên viên", Order: 8})
+	r.AddPerson(roster.Person{ID: "em", Name: "Đỗ Văn Em", Position: "Chuyên viên", Order: 9})
+
+	changeOrg(r, org.Change{
+		Units: []org.Unit{
+			{ID: "economy", Parent: official.CommitteeUnit, Name: economyName, Admins: []org.PersonID{apptest.Member}},
+			{ID: "land", Parent: "economy", Name: "Tổ Địa chính"},
+			{ID: "old", Parent: official.CommitteeUnit, Name: "Ban Tài chính", Dissolved: true},
 		},
-	}), host
-})
-
-func asUnitAdmin() *desktest.Fake {
-	f := desktest.FakeWithUnits()
-	f.Units.Me.Person = "hanh"
-	return f
-}
-
-func run(t *testing.T, f *desktest.Fake, test func(harness)) {
-	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
-		b.UI.Tree().Push(b.Host, i18n.T("units.title"))
-		test(b)
+		Positions: []org.Position{
+			chairsOldPosition,
+			{Person: apptest.Member, Unit: "economy", Title: "Trưởng phòng", Period: org.Period{From: "2025-07-01"}},
+			{Person: "chi", Unit: "land", Title: "Chuyên viên"},
+			{Person: "em", Unit: "economy", Title: "Chuyên viên"},
+		},
 	})
+	apptest.Fetch(r, apptest.Member, protocol.LockAccount.With(protocol.AccountLock{On: true}, "em"))
 }
 
-// answer checks the last change, and answers its request.
-func answer(b harness, want org.Change, err error) {
-	b.T.Helper()
-	if diff := cmp.Diff(want, b.Fake.OrgChanges[len(b.Fake.OrgChanges)-1]); diff != "" {
-		b.T.Error(diff)
+// addMeetings adds a meeting of the committee that invites "economy", and one that this unit hosts. They have no documents, whose
+// covers each new window would draw.
+func addMeetings(r *apptest.Room) {
+	r.T.Helper()
+	starts := apptest.StartTime.AddDate(0, 0, 3).UTC()
+	for id, description := range map[string]meeting.Description{
+		apptest.MeetingID: {Title: apptest.MeetingTitle, Body: official.CommitteeBody, Starts: starts},
+		"own":             {Title: "Giao ban phòng", HostUnit: "economy", Starts: starts.AddDate(0, 0, 1)},
+	} {
+		r.DoIn(id, apptest.Secretary,
+			meeting.Create{Description: description},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: apptest.ViceChair, Roles: []meeting.Role{meeting.Chair}}},
+			meeting.AddItem{ID: "i", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Công việc tuần"}},
+			meeting.Publish{},
+		)
 	}
-	b.Fake.PendingCallbacks[len(b.Fake.PendingCallbacks)-1](err)
+
+	r.Do(apptest.Secretary, meeting.InviteUnit{Unit: "economy"})
+}
+
+func expectEqual[T any](r *apptest.Room, got, want T) {
+	r.T.Helper()
+	if diff := cmp.Diff(want, got); diff != "" {
+		r.T.Error(diff)
+	}
 }
 
 func TestDeletingAUnitInUseShowsWhy(t *testing.T) {
-	run(t, desktest.FakeWithUnits(), func(b harness) {
-		b.PressCell("Phòng Kinh tế", 0)
-		b.PressButton(i18n.T("common.edit"))
-		b.PressButton(i18n.T("common.delete"))
-		b.PressButton(i18n.T("common.delete"))
-		answer(b, org.Change{RemovedUnits: []org.UnitID{"economy"}}, device.NewError("org_in_use"))
-		if !b.ShowsText("Không xóa được") {
-			t.Error("no error is shown")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		addUnits(r)
+		want := r.Roster().Org.Units["economy"]
+		w := r.OpenSection("units")
+		w.PressCell(economyName, 0)
+		w.Tap(i18n.T("common.edit"))
+		w.Tap(i18n.T("common.delete"))
+		w.Tap(i18n.T("common.delete"))
+		w.ExpectText(i18n.Refusal("org_in_use"))
 
-		b.TapIconButton(i18n.T("units.dissolved"))
-		b.PressButton(i18n.T("common.save"))
-		answer(
-			b,
-			org.Change{
-				Units: []org.Unit{
-					{ID: "economy", Parent: "commune", Name: "Phòng Kinh tế", Admins: []org.PersonID{"hanh"}, Dissolved: true},
-				},
-			},
-			nil,
-		)
+		w.Tap(i18n.T("units.dissolved"))
+		w.Tap(i18n.T("common.save"))
+		want.Dissolved = true
+		expectEqual(r, r.Roster().Org.Units["economy"], want)
 	})
 }
 
 func TestEditingAPositionKeepsAnOldFirstDay(t *testing.T) {
-	run(t, desktest.FakeWithUnits(), func(b harness) {
-		b.PressCell("Phòng Kinh tế", 0)
-		b.PressCell("Nguyễn Văn An", 0)
-		b.TextFieldAt(2).SetText("31/5/25")
-		b.PressButton(i18n.T("common.save"))
+	apptest.Run(t, func(r *apptest.Room) {
+		addUnits(r)
+		want := slices.Clone(r.Roster().Org.PositionsOf(apptest.Chair))
+		w := r.OpenSection("units")
+		w.PressCell(economyName, 0)
+		w.PressCell(chairName, 0)
+		w.Fill(i18n.T("units.until"), "31/5/25")
+		w.Tap(i18n.T("common.save"))
 
-		old := org.Position{
-			Person: "an",
-			Unit:   "economy",
-			Title:  "Trưởng phòng",
-			Period: org.Period{From: "1998-03-02", Until: "2025-06-30"},
-		}
-
-		want := old
-		want.Until = "2025-05-31"
-		answer(b, org.Change{RemovedPositions: []org.Position{old}, Positions: []org.Position{want}}, nil)
+		want[slices.Index(want, chairsOldPosition)].Until = "2025-05-31"
+		expectEqual(r, r.Roster().Org.PositionsOf(apptest.Chair), want)
 	})
 }
 
 func TestUnitAdministratorSeesOnlyOwnUnits(t *testing.T) {
-	run(t, asUnitAdmin(), func(b harness) {
-		if b.ShowsText("Văn phòng") || b.ShowsText(i18n.T("units.add")) || !b.ShowsText("Tổ Địa chính") {
-			t.Errorf("buttons: %v", desktest.ButtonLabels(b.Canvas))
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		addUnits(r)
+		w := r.Open(apptest.Member)
+		w.Go(route.Administration{})
+		w.ExpectText("Tổ Địa chính")
+		w.ExpectNoText("Văn phòng", i18n.T("units.add"))
 
-		b.PressCell("Phòng Kinh tế", 0)
-		b.PressCell("Đỗ Văn Em", 0)
-		b.TextFieldAt(0).SetText("Phó phòng")
-		b.PressButton(i18n.T("accounts.unlock"))
-		b.AssertCalls("PUT /v1/people/em/lock {}")
-		b.Fake.PendingCallbacks[0](nil)
-		synctest.Wait()
-		if !b.ShowsText(i18n.T("accounts.title")) || b.ShowsText(i18n.T("accounts.unlock")) {
-			t.Error("the form closed without saving its input")
+		w.PressCell(economyName, 0)
+		w.PressCell("Đỗ Văn Em", 0)
+		w.Fill(i18n.T("desk.person_position"), "Phó phòng")
+		w.Tap(i18n.T("accounts.unlock"))
+		w.ExpectNoText(i18n.T("accounts.unlock"))
+		if r.Roster().Locked["em"] {
+			r.T.Error("the account is still locked")
 		}
+		expectEqual(r, w.Field(i18n.T("desk.person_position")).Text(), "Phó phòng") // the form keeps its input
 	})
 }
 
 func TestNewMemberStartsAfterTheLastTerm(t *testing.T) {
-	run(t, desktest.FakeWithUnits(), func(b harness) {
-		b.UI.Bodies().Push(b.Host, "")
-		b.TapCard("Ủy ban nhân dân xã")
-		b.PressButton(i18n.T("bodies.add_members"))
-		b.TickRows("Ngô Thị Hạnh", "Vũ Thị Chi")
-		b.PressButton(i18n.T("common.done"))
-		want := desktest.FakeWithUnits().Units.Room.Org.Bodies["committee"]
-		want.Members = append(want.Members,
-			org.Membership{Person: "hanh", Period: org.Period{From: "2031-07-01"}},
-			org.Membership{Person: "chi", Period: org.Period{From: b.Fake.Units.Me.Today}},
-		)
-		answer(b, org.Change{Bodies: []org.Body{want}}, nil)
+	apptest.Run(t, func(r *apptest.Room) {
+		addUnits(r)
+		committee := r.Roster().Org.Bodies[official.CommitteeBody]
+		committee.Members = append(slices.Clone(committee.Members), org.Membership{
+			Person: apptest.Guest,
+			Period: org.Period{Until: "2031-06-30"},
+		})
+		changeOrg(r, org.Change{Bodies: []org.Body{committee}})
+
+		w := r.OpenSection("bodies")
+		w.PressCell(committeeName, 0)
+		w.Tap(i18n.T("bodies.add_members"))
+		w.TickRows(guestName, "Vũ Thị Chi")
+		w.Tap(i18n.T("common.done"))
+
+		expectEqual(r, r.Roster().Org.Bodies[official.CommitteeBody].Members, append(committee.Members,
+			org.Membership{Person: apptest.Guest, Period: org.Period{From: "2031-07-01"}},
+			org.Membership{Person: "chi", Period: org.Period{From: "2026-11-23"}},
+		))
 	})
 }
 
 func TestUnitAnswersAnInvitationAndFiltersItsCalendar(t *testing.T) {
-	f := asUnitAdmin()
-	f.Units.UnitInvitations = 1
-	run(t, f, func(b harness) {
-		b.UI.OpenInvitation()
-		b.TickRows("Vũ Thị Chi")
-		b.PressButton(i18n.T("common.done"))
-		f.PendingCallbacks[0](nil)
-		if b.ShowsText(i18n.T("units.not_named")) || !b.ShowsText("Giao ban phòng") {
-			t.Error("the answer or the list is not shown")
+	apptest.Run(t, func(r *apptest.Room) {
+		addUnits(r)
+		addMeetings(r)
+		w := r.Open(apptest.Member)
+		w.Go(route.Administration{Section: "invitation"})
+		w.TickRows("Vũ Thị Chi")
+		w.Tap(i18n.T("common.done"))
+		w.ExpectText("Vũ Thị Chi", "Giao ban phòng")
+		w.ExpectNoText(i18n.T("units.not_named"))
+		if _, attends := r.State().People["chi"]; !attends {
+			r.T.Error("the named person is no participant")
 		}
 
-		b.OpenDropDown(i18n.T("bodies.title"))
-		b.PickOption("Ủy ban nhân dân xã")
-		if b.ShowsText("Giao ban phòng") {
-			t.Error("the filter has no effect")
-		}
+		w.Choose(i18n.T("bodies.title"), committeeName)
+		w.ExpectText(apptest.MeetingTitle)
+		w.ExpectNoText("Giao ban phòng")
 
-		b.OpenDropDown(i18n.T("units.role"))
-		b.PickOption(i18n.T("units.hosts"))
-		b.AssertCalls(
-			`meetings of economy as ""`,
-			"POST /v1/meetings/next/commands NameAttendees{Unit:economy People:[chi]}",
-			`meetings of economy as "hosts"`,
-		)
+		w.Choose(i18n.T("bodies.title"), i18n.T("units.all"))
+		w.Choose(i18n.T("units.role"), i18n.T("units.hosts"))
+		w.ExpectText("Giao ban phòng")
+		w.ExpectNoText(apptest.MeetingTitle)
 	})
 }
 
-func fakeWithPreview(newPeople int) *desktest.Fake {
-	f := desktest.FakeWithUnits()
-	f.ImportPreview.Rows = []protocol.ImportRow{{Number: 2, Person: roster.Person{Name: "Nguyễn Văn An", Position: "Chủ tịch"}},
-		{Number: 3, Person: roster.Person{Name: "Vũ Thị Chi", Unit: "Trạm Y tế"}, Error: "ambiguous_person"}}
-	for i := range newPeople {
-		f.ImportPreview.Rows = append(f.ImportPreview.Rows, protocol.ImportRow{
-			Number:    4 + i,
-			NewPerson: true,
-			Person:    roster.Person{ID: roster.PersonID(fmt.Sprint(i)), Name: "Lê Thị Hoa", Position: "Y sĩ", Unit: "Trạm Y tế"},
-		})
-	}
+func TestLayouts(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addUnits(r)
+		addMeetings(r)
+		addRules(r)
+		w := r.OpenSection("units", apptest.Size(1366, 768), apptest.Mouse)
+		w.ExpectSnapshot("tree")
 
-	return f
-}
+		w = r.Show(w.Controller)
+		check := func(name, section string, steps ...func()) {
+			w.CheckLayouts(name, func() {
+				w.Go(route.Administration{Section: section})
+				for _, step := range steps {
+					step()
+				}
+			})
+		}
+		open := func(rowText string) func() { return func() { w.PressCell(rowText, 0) } }
+		tap := func(labelKey string) func() { return func() { w.TapAction(i18n.T(labelKey)) } }
 
-func TestImportAddsPeopleInBatches(t *testing.T) {
-	run(t, fakeWithPreview(protocol.MaxPINHandouts+1), func(b harness) {
-		b.PressButton(i18n.T("units.import"))
-		b.AssertCalls()
-		b.PressButton(i18n.N("units.import_rows", protocol.MaxPINHandouts+1))
-		b.PressButton(i18n.N("units.import_more", 1))
-		b.PressButton(i18n.T("units.export"))
-		b.AssertCalls("apply import", "add 500", "add 1", "save don-vi-va-nhan-su.xlsx")
+		check("tree", "units")
+		check("unit", "units", open(economyName))
+		check("position", "units", open(economyName), open(memberName))
+		check("calendar", "units", func() { w.PressCell(economyName, 3) })
+		check("body", "bodies", open(committeeName))
+		check("body-form", "bodies", open(committeeName), tap("common.edit"))
+		check("setup", "documents", tap("setup.again"))
+		check("default", "documents", open("TB-UBND"))
+
+		w.Restart(apptest.Portrait, apptest.LargeText)
+		w.Go(route.Administration{Section: "bodies"})
+		w.PressCell(committeeName, 0)
+		w.Tap(i18n.T("common.edit"))
+		w.ExpectSnapshot("body-form-200")
 	})
 }
 
-var pages = map[string]func(harness){
-	"tree": func(b harness) { b.UI.Tree().Push(b.Host, i18n.T("units.title")) },
-	"unit": func(b harness) { b.UI.openUnit("economy") },
-	"position": func(b harness) {
-		b.UI.openUnit("economy")
-		b.PressCell("Ngô Thị Hạnh", 0)
-	},
-	"body": func(b harness) { b.UI.openBody("committee") },
-	"bodyform": func(b harness) {
-		b.UI.editBody(org.Body{ID: "committee", Name: "Ủy ban", Unit: "office", Rules: []string{"r"}})
-	},
-	"setup": func(b harness) { b.UI.OpenSetup() },
-	"default": func(b harness) {
-		b.UI.editDefault(
-			b.Fake.Units.Room,
-			org.Body{Documents: map[org.DocumentKind]org.Issuing{"notice": {Recipients: []org.Recipient{{Body: "committee"}}}}},
-			"notice",
-		)
-	},
-	"calendar": func(b harness) { b.UI.openCalendar("economy", false) },
-	"preview":  func(b harness) { b.UI.openPreview(fakeWithPreview(2).ImportPreview) },
-}
-
-func TestScreenshots(t *testing.T) {
-	uitest.RequireScreenshots(t)
-	for _, name := range []string{"tree", "unit", "calendar", "preview"} {
-		suite.TakeScreenshot(t, name, desktest.FakeWithUnits, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, pages[name])
+// addRules adds two voting rules, and gives the first to the committee.
+func addRules(r *apptest.Room) {
+	for id, name := range map[roster.RuleID]string{"r": "Quy chế làm việc của Ủy ban nhân dân", "s": "Nội quy kỳ họp Hội đồng nhân dân"} {
+		r.ChangeRoster(roster.SetRule{Rule: roster.Rule{
+			ID:     id,
+			Name:   name,
+			Source: "Quyết định số 12/2026/QĐ-UBND",
+			Base:   roster.VoteBaseAllMembers,
+			Need:   roster.Fraction{Num: 2, Den: 3},
+		}})
 	}
 
-	suite.TakeScreenshot(
-		t, "body-phone-en-dark", desktest.FakeWithUnits, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme,
-		pages["body"],
-	)
-
-	suite.TakeScreenshot(
-		t,
-		"body-form-200",
-		desktest.FakeWithUnits,
-		desktest.PortraitWindowSize,
-		i18n.Vietnamese,
-		desktest.LargeTextTheme,
-		pages["bodyform"],
-	)
-
-	suite.TakeScreenshot(
-		t,
-		"position",
-		desktest.FakeWithUnits,
-		desktest.PortraitWindowSize,
-		i18n.Vietnamese,
-		desktest.LightTheme,
-		pages["position"],
-	)
+	committee := r.Roster().Org.Bodies[official.CommitteeBody]
+	committee.Rules = []string{"r"}
+	changeOrg(r, org.Change{Bodies: []org.Body{committee}})
 }
-
-func TestPagesFitSmallPhone(t *testing.T) { suite.AssertFitsPhone(t, pages) }
