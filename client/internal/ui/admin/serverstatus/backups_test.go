@@ -1,90 +1,107 @@
-package serverstatus
+package serverstatus_test
 
 import (
+	"bytes"
+	"net/http"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/protocol"
 )
 
-func showBackups(b harness) {
-	at := desktest.SampleMeetingStartTime
-	b.Host.Save = b.Fake.Save
-	b.Fake.Backups = protocol.Backups{
-		Folder:   "/srv/sao-luu",
-		SameDisk: true,
-		Last:     at,
-		Backups:  []protocol.Backup{{Name: "room/1.json", Created: at}},
-	}
+var sampleBackups = protocol.Backups{
+	Folder:   "/srv/sao-luu",
+	SameDisk: true,
+	Last:     apptest.StartTime,
+	Backups:  []protocol.Backup{{Name: "room/1.json", Created: apptest.StartTime}},
+}
 
-	(&Backups{Host: b.Host, HasUnstoredKey: func() bool { return true }}).View().Push(b.Host, i18n.T("backups.title"))
+// setBackups sets what the server reports about the backups on its disks.
+func setBackups(r *apptest.Room, endpoint apptest.Endpoint, change func(*protocol.Backups)) {
+	state := sampleBackups
+	if change != nil {
+		change(&state)
+	}
+	r.Intercept(endpoint, apptest.Reply(http.StatusOK, state))
+}
+
+// countRequests counts the requests since the last call that begin with a prefix, such as "PUT /v1/".
+func countRequests(w *apptest.Window, prefix string) int {
+	return len(slices.DeleteFunc(w.TakeRequests(), func(request string) bool { return !strings.HasPrefix(request, prefix) }))
 }
 
 func TestBackUpNowPollsUntilTheResult(t *testing.T) {
-	for problem, want := range map[string]string{"": "backups.done", "full": "maintenance.backup_full"} {
-		suite.RunWithFake(t, fakeWithProblems(), desktest.WideWindowSize, func(b harness) {
-			showBackups(b)
-			b.PressButton(i18n.T("backups.start"))
-			b.Fake.Backups.Running = true
-			b.Fake.PendingCallbacks[0](nil)
-			b.PressButton(i18n.T("backups.start")) // disabled
-			b.AssertCalls("POST /v1/backups")
-			desktest.AdvanceTime(2 * backupPollInterval)
-			if !b.ShowsText(i18n.T("backups.running")) {
-				t.Error("the progress is not shown")
+	apptest.Run(t, func(r *apptest.Room) {
+		const twoPolls = 4 * time.Second
+		isRunning := func(b *protocol.Backups) { b.Running = true }
+		setBackups(r, protocol.GetBackups, nil)
+		setBackups(r, protocol.StartBackup, isRunning)
+		w := r.OpenSection("backups")
+		w.ExpectText("/srv/sao-luu", "room/1.json", i18n.T("backups.same_disk"))
+
+		for problem, wantKey := range map[string]string{"": "backups.done", "full": "maintenance.backup_full"} {
+			setBackups(r, protocol.GetBackups, isRunning)
+			w.Tap(i18n.T("backups.start"))
+			w.Tap(i18n.T("backups.start")) // disabled
+			r.Wait(twoPolls)
+			w.ExpectText(i18n.T("backups.running"))
+			if n := countRequests(w, "POST /v1/backups"); n != 1 {
+				r.T.Errorf("%d backups were started", n)
 			}
 
-			b.Fake.Backups.Running = false
-			b.Fake.Backups.Problem = problem
-			desktest.AdvanceTime(2 * backupPollInterval)
-			requests := len(b.Fake.Requests)
-			desktest.AdvanceTime(2 * backupPollInterval)
-			if !b.ShowsText(i18n.T(want)) || len(b.Fake.Requests) != requests {
-				t.Errorf("%s is not shown, or the polling goes on", want)
+			setBackups(r, protocol.GetBackups, func(b *protocol.Backups) { b.Problem = problem })
+			r.Wait(twoPolls)
+			w.ExpectText(i18n.T(wantKey))
+
+			w.TakeRequests()
+			r.Wait(twoPolls)
+			if countRequests(w, "GET /v1/backups") > 0 {
+				r.T.Error("the polling goes on")
 			}
-		})
-	}
-}
-
-func TestRecoverySheetIsSavedAndConfirmed(t *testing.T) {
-	suite.RunWithFake(t, fakeWithProblems(), desktest.WideWindowSize, func(b harness) {
-		showBackups(b)
-		b.PressButton(i18n.T("backups.print_sheet"))
-		if len(b.Fake.RequestsTo(protocol.GetRecoverySheet)) > 0 {
-			t.Error("the key is fetched before the user asks for it")
-		}
-
-		b.PressButton(i18n.T("backups.save_sheet"))
-		if !strings.Contains(b.Fake.SavedFile, "/v1/recovery-sheet") {
-			t.Errorf("saved %q", b.Fake.SavedFile)
-		}
-
-		b.TextFieldAt(0).SetText("Q7K2MA")
-		b.PressButton(i18n.T("recovery.confirm"))
-		b.Fake.PendingCallbacks[0](device.NewError(protocol.CodeInvalid))
-		if !b.ShowsText(i18n.T("recovery.wrong")) {
-			t.Error("a wrong code is not explained")
-		}
-
-		b.PressButton(i18n.T("recovery.confirm"))
-		b.Fake.PendingCallbacks[1](nil)
-		if b.Host.Stack.Depth() != 1 || b.Fake.RecordedCalls[1] != "POST /v1/recovery-sheet/confirmation {Code:Q7K2MA}" {
-			t.Errorf("calls = %q, or the panel stays open", b.Fake.RecordedCalls)
 		}
 	})
 }
 
-func TestBackupScreenshots(t *testing.T) {
-	for name, open := range map[string]func(*Backups){
-		"recovery-sheet": (*Backups).OpenRecoverySheet,
-		"restore-steps":  (*Backups).openRestoreSteps,
-	} {
-		suite.TakeScreenshot(t, name, fakeWithProblems, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
-			showBackups(b)
-			open(&Backups{Host: b.Host})
-		})
-	}
+func TestRecoverySheetIsSavedAndConfirmed(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		code := r.AddRecoveryKey()
+		w := r.OpenSection("backups")
+		w.Tap(i18n.T("backups.print_sheet"))
+		if countRequests(w, "GET /v1/recovery-sheet") > 0 {
+			r.T.Error("the key is fetched before the user asks for it")
+		}
+
+		w.Tap(i18n.T("backups.save_sheet"))
+		if saved := w.Desktop.TakeSaved(); len(saved) != 1 || !bytes.HasPrefix(saved[0].Data, []byte("%PDF")) {
+			r.T.Errorf("%d files were saved, want one PDF", len(saved))
+		}
+
+		w.Fill(i18n.T("recovery.code"), "BBBBBB") // a key has no such letter
+		w.Tap(i18n.T("recovery.confirm"))
+		w.ExpectText(i18n.T("recovery.wrong"))
+
+		w.Fill(i18n.T("recovery.code"), code)
+		w.Tap(i18n.T("recovery.confirm"))
+		w.ExpectNoText(i18n.T("backups.store_sheet"))
+		if r.HasUnstoredRecoveryKey() {
+			r.T.Error("the server still has the key")
+		}
+	})
+}
+
+func TestBackupLayouts(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.AddRecoveryKey()
+		setBackups(r, protocol.GetBackups, nil)
+		w := r.OpenSection("backups")
+		w.Tap(i18n.T("backups.restore"))
+		w.ExpectText(`phonghop-server restore --data DATA "/srv/sao-luu"`)
+
+		checkPage(w, "recovery-sheet", "backups", func() { w.Tap(i18n.T("backups.print_sheet")) })
+		checkPage(w, "restore-steps", "backups", func() { w.TapAction(i18n.T("backups.restore")) })
+	})
 }

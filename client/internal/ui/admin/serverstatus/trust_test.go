@@ -1,144 +1,123 @@
-package serverstatus
+package serverstatus_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/protocol"
+	"phonghop/test/signtest"
 )
 
-const governmentCA = "CA phục vụ các cơ quan Nhà nước G2"
+const authorityName = "CA thử nghiệm" // of signtest
 
-func sampleTrustEntries() []protocol.TrustEntry {
-	year := func(y int) time.Time { return time.Date(y, 3, 9, 0, 0, 0, 0, time.UTC) }
-	return []protocol.TrustEntry{
-		{
-			ID:         strings.Repeat("9f86d081", 8),
-			Kind:       protocol.TrustCertificate,
-			Name:       governmentCA,
-			Issuer:     "RootCA chuyên dùng Chính phủ G2",
-			ValidFrom:  year(2018),
-			ValidUntil: year(2038),
-		},
-		{
+// addTrust makes the room trust an authority, its outdated revocation list, and an expired certificate in the server's folder.
+func addTrust(r *apptest.Room) {
+	id := signtest.New("Đỗ Khắc Tường", signtest.ECDSA())
+	for _, data := range [][]byte{id.Issuer.Raw, id.RevocationList()} {
+		apptest.Fetch(r, apptest.Secretary, protocol.AddSignatureTrust.With(protocol.File{Data: data}))
+	}
+
+	apptest.Amend(r, protocol.GetSignatureTrust, func(trust *protocol.SignatureTrust) {
+		trust.Entries = append(trust.Entries, protocol.TrustEntry{
 			ID:         strings.Repeat("60303ae2", 8),
 			Kind:       protocol.TrustCertificate,
 			Name:       "CA cũ",
 			Issuer:     "CA cũ",
-			ValidFrom:  year(2010),
-			ValidUntil: year(2025),
+			ValidFrom:  apptest.StartTime.AddDate(-16, 0, 0),
+			ValidUntil: apptest.StartTime.AddDate(-1, 0, 0),
 			FromFolder: true,
-		},
-		{
-			ID:           "list",
-			Kind:         protocol.TrustRevocationList,
-			Name:         governmentCA,
-			ValidFrom:    year(2026),
-			ValidUntil:   year(2026).AddDate(0, 0, 7),
-			RevokedCount: 48210,
-		},
+		})
+	})
+}
+
+func countTrusted(r *apptest.Room, kind string) (n int) {
+	for _, e := range apptest.Fetch(r, apptest.Secretary, protocol.GetSignatureTrust.At()).Entries {
+		if e.Kind == kind && !e.FromFolder {
+			n++
+		}
 	}
+	return n
 }
 
-func showTrustPage(b harness) {
-	b.Fake.Trust.Entries = sampleTrustEntries()
-	Trust(b.Host, b.Fake, nil).Push(b.Host, i18n.T("trust.title"))
-}
-
-func showTrustedCertificate(b harness) {
-	showTrustPage(b)
-	b.TapCard(governmentCA)
-}
-
+// A list needs the certificate of its issuer, so certificates go first. The first rejection ends the upload.
 func TestAddTrustFiles(t *testing.T) {
-	r := fakeWithHealthyServer()
-	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
-		pick := func(onChosen func([]desk.File)) {
-			onChosen([]desk.File{{Name: "old.CRL"}, {Name: "ca.cer"}, {Name: "other.crl"}})
-		}
-		Trust(b.Host, r, pick).Push(b.Host, "")
-		if !b.ShowsText(i18n.T("trust.no_certificates")) {
-			t.Error("the empty list is not explained")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		id := signtest.New("Đỗ Khắc Tường", signtest.ECDSA())
+		w := r.OpenSection("signatures")
+		w.ExpectText(i18n.T("trust.no_certificates"))
 
-		b.PressButton(i18n.T("trust.add"))
-		r.Trust.Entries = sampleTrustEntries()
-		r.PendingCallbacks[0](nil)
-		r.PendingCallbacks[1](&session.Error{Code: protocol.CodeInvalid, Detail: protocol.TrustRejectedOlder})
-		b.AssertCalls("add trust ca.cer", "add trust old.CRL")
-		if !b.ShowsText(governmentCA) || !b.ShowsText("old.CRL: "+i18n.T("trust.rejected_older")) {
-			t.Error("the added certificate or the reason for the rejection is not shown")
+		w.Desktop.Choose(
+			apptest.File{Name: "new.CRL", Data: id.RevocationListAt(apptest.StartTime)},
+			apptest.File{Name: "ca.cer", Data: id.Issuer.Raw},
+			apptest.File{Name: "old.crl", Data: id.RevocationList()},
+			apptest.File{Name: "other.crl", Data: id.RevocationList()},
+		)
+		w.Tap(i18n.T("trust.add"))
+		w.ExpectRow(i18n.T("trust.certificates"), authorityName)
+		w.ExpectRow(i18n.T("trust.lists"), i18n.T("trust.list_summary", "23/11/2026", "0"))
+		w.ExpectText("old.crl: " + i18n.T("trust.rejected_older"))
+		if n := countRequests(w, "POST /v1/signature-trust"); n != 3 {
+			r.T.Errorf("%d files were sent", n)
 		}
 	})
 }
 
 func TestRemoveTrustEntry(t *testing.T) {
-	r := fakeWithHealthyServer()
-	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
-		showTrustPage(b)
-		b.TapCard("CA cũ")
-		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("common.remove")) || !b.ShowsText(i18n.T("trust.from_folder")) {
-			t.Error("a file in the server's folder is offered for removal")
+	apptest.Run(t, func(r *apptest.Room) {
+		addTrust(r)
+		w := r.OpenSection("signatures")
+		w.ExpectRow("CA cũ", i18n.T("trust.expired"))
+		w.ExpectRow(i18n.T("trust.lists"), i18n.T("trust.outdated"))
+
+		w.PressCell("CA cũ", 0)
+		w.ExpectText(i18n.T("trust.from_folder"))
+		if w.Button(i18n.T("common.remove")) != nil {
+			r.T.Error("a file in the server's folder is offered for removal")
 		}
 
-		b.Host.Back()
-		b.TapCard(governmentCA)
-		b.PressButton(i18n.T("common.remove"))
-		b.AssertCalls()
-		b.PressButton(i18n.T("trust.remove"))
-		r.Trust.Entries = nil
-		r.PendingCallbacks[0](nil)
-		b.AssertCalls("DELETE /v1/signature-trust/" + sampleTrustEntries()[0].ID)
-		if b.ShowsText(governmentCA) || !b.ShowsText(i18n.T("trust.saved")) {
-			t.Error("the removal is not shown")
+		w.Back()
+		w.PressCell(authorityName, 0)
+		w.Tap(i18n.T("common.remove"))
+		if countTrusted(r, protocol.TrustCertificate) != 1 {
+			r.T.Fatal("the certificate was removed without a confirmation")
+		}
+
+		w.Tap(i18n.T("trust.remove"))
+		w.ExpectText(i18n.T("trust.saved"))
+		w.ExpectNoText("Hiệu lực từ 01/01/2020")
+		if countTrusted(r, protocol.TrustCertificate) != 0 {
+			r.T.Error("the certificate is still trusted")
 		}
 	})
 }
 
 func TestSetTimestampServer(t *testing.T) { // [H19b]
-	r := fakeWithHealthyServer()
-	suite.RunWithFake(t, r, desktest.PortraitWindowSize, func(b harness) {
-		showTrustPage(b)
-		if !b.ShowsText(i18n.T("trust.timestamps_none")) {
-			t.Error("the page does not say what a missing server means")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		const address = "http://127.0.0.1:1" // nothing listens there
+		addTrust(r)
+		w := r.OpenSection("signatures")
+		w.ExpectText(i18n.T("trust.timestamps_none"))
 
-		b.TapCard(i18n.T("trust.timestamps_unset"))
-		b.TextFieldAt(0).SetText("tsa.example.vn")
-		b.PressButton(i18n.T("trust.timestamps_save"))
-		b.AssertCalls()
-		b.TextFieldAt(0).SetText("http://tsa.example.vn")
-		b.PressButton(i18n.T("trust.timestamps_save"))
-		r.PendingCallbacks[0](nil)
-		if !b.ShowsText(i18n.T("trust.timestamps_failed", "http://tsa.example.vn", "no route")) {
-			t.Error("the failed test is not shown")
-		}
+		w.PressCell(i18n.T("trust.timestamps_unset"), 0)
+		w.Fill(i18n.T("trust.timestamps_address"), "tsa.example.vn")
+		w.Tap(i18n.T("trust.timestamps_save"))
+		w.ExpectText(i18n.T("trust.timestamps_bad_address"))
+
+		w.Fill(i18n.T("trust.timestamps_address"), address)
+		w.Tap(i18n.T("trust.timestamps_save"))
+		failure, _, _ := strings.Cut(i18n.T("trust.timestamps_failed", address, "REASON"), "REASON")
+		w.ExpectText(failure)
+		w.ExpectRow(i18n.T("trust.timestamps"), address)
 	})
 }
 
-func TestTrustPagesFitPhone(t *testing.T) {
-	suite.AssertFitsPhone(t, map[string]func(harness){"list": showTrustPage, "certificate": showTrustedCertificate})
-}
-
-func TestTrustScreenshots(t *testing.T) {
-	uitest.RequireScreenshots(t)
-	suite.TakeScreenshot(
-		t, "trust", fakeWithHealthyServer, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme,
-		showTrustPage,
-	)
-	suite.TakeScreenshot(
-		t, "trust-phone-en-dark", fakeWithHealthyServer, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme,
-		showTrustPage,
-	)
-	suite.TakeScreenshot(
-		t, "trust-certificate-200", fakeWithHealthyServer, desktest.WideWindowSize, i18n.Vietnamese,
-		desktest.LargeTextTheme, showTrustedCertificate,
-	)
+func TestTrustLayouts(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addTrust(r)
+		w := r.Open(apptest.Secretary)
+		checkPage(w, "trust", "signatures", nil)
+		checkPage(w, "trust-certificate", "signatures", func() { w.PressCell(authorityName, 0) })
+	})
 }
