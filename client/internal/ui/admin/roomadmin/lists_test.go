@@ -1,149 +1,138 @@
-package roomadmin
+package roomadmin_test
 
 import (
+	"fmt"
+	"slices"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/desk/desktest"
-	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/shared/domain/roster"
 )
 
+// openList gives the list of the kinds of meetings its own entries, and opens it.
+func openList(r *apptest.Room, entries ...string) *apptest.Window {
+	r.ChangeRoster(roster.SetList{List: roster.ListOfMeetingKinds, Entries: entries})
+	w := r.OpenSection("lists")
+	w.PressCell(i18n.T("lists.meetings"), 0)
+	return w
+}
+
+// storedList returns the entries separated by commas, or "" for the default list.
+func storedList(r *apptest.Room) string {
+	return strings.Join(r.Roster().AutocompleteLists[roster.ListOfMeetingKinds], ", ")
+}
+
 // Entries are added, renamed, reordered and removed, and the list is reset. Each step is undone separately.
 func TestEditSuggestionList(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfMeetingKinds: {"Phòng A", "Phòng B", "Hội trường"}}
-		steps := 0
-		took := func() {
-			t.Helper()
-			if steps >= len(b.Fake.PendingCallbacks) {
-				t.Fatalf("no request is pending after %q", b.Fake.RecordedCalls)
-			}
-			b.Fake.PendingCallbacks[steps](nil)
-			steps++
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openList(r, "A", "B", "C")
+		history := []string{"A, B, C"}
+		expectStep := func(want string) {
+			r.T.Helper()
+			expectEqual(r, storedList(r), want)
+			history = append(history, want)
 		}
 
-		b.UI.SuggestionLists().Push(b.Host, i18n.T("lists.title"))
-		b.TapCard(i18n.T("lists.meetings"))
-		b.PressButton(i18n.T("lists.add"))
-		b.TextFieldAt(0).SetText("Phòng C\n\nPhòng họp Đảng ủy; Nhà văn hóa;Phòng A")
-		b.PressButton(i18n.T("common.add"))
-		took()
-		b.TapCard("Hội trường")
-		b.TextFieldAt(0).SetText("Hội trường Thống Nhất")
-		b.PressButton(i18n.T("common.done"))
-		took()
-		b.TapCard("Phòng B")
-		b.PressButton(i18n.T("lists.up"))
-		took()
-		b.PressButton(i18n.T("common.done"))
-		b.TapCard("Hội trường Thống Nhất")
-		b.PressButton(i18n.T("lists.first"))
-		took()
-		b.PressButton(i18n.T("common.remove"))
-		took()
-		b.PressButton(i18n.T("lists.back"))
-		b.PressButton(i18n.T("lists.back"))
-		took()
+		w.Tap(i18n.T("lists.add"))
+		w.Fill(i18n.T("lists.add"), "D\n\nE F; G;A")
+		w.Tap(i18n.T("common.add"))
+		expectStep("A, B, C, D, E F, G")
 
-		there := []any{
-			"PUT /v1/lists/meetings {Entries:[Phòng A, Phòng B, Hội trường, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
-			"PUT /v1/lists/meetings {Entries:[Phòng A, Phòng B, Hội trường Thống Nhất, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
-			"PUT /v1/lists/meetings {Entries:[Phòng B, Phòng A, Hội trường Thống Nhất, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
-			"PUT /v1/lists/meetings {Entries:[Hội trường Thống Nhất, Phòng B, Phòng A, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
-			"PUT /v1/lists/meetings {Entries:[Phòng B, Phòng A, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
-			"PUT /v1/lists/meetings {Defaults:true}",
+		w.Tap("C")
+		w.Fill(i18n.T("lists.entry"), "C2")
+		w.Tap(i18n.T("common.done"))
+		expectStep("A, B, C2, D, E F, G")
+
+		w.Tap("B")
+		w.Tap(i18n.T("lists.up"))
+		w.Tap(i18n.T("common.done"))
+		expectStep("B, A, C2, D, E F, G")
+
+		w.Tap("C2")
+		w.Tap(i18n.T("lists.first"))
+		expectStep("C2, B, A, D, E F, G")
+		w.Tap(i18n.T("common.remove"))
+		expectStep("B, A, D, E F, G")
+
+		w.Tap(i18n.T("lists.back"))
+		w.Tap(i18n.T("lists.back"))
+		expectEqual(r, storedList(r), "")
+
+		for _, want := range slices.Backward(history) {
+			r.Stall()
+			undo(w)
+			undo(w) // ignored while a request is pending
+			r.Reconnect()
+			expectEqual(r, storedList(r), want)
 		}
+		undo(w) // nothing is left
+		expectEqual(r, storedList(r), history[0])
 
-		b.AssertCalls(there...)
-		b.Fake.RecordedCalls = nil
-		for range there {
-			b.Host.Stack.Top().Undo()
-			b.Host.Stack.Top().Undo() // ignored while a request is pending
-			took()
-		}
-
-		b.Host.Stack.Top().Undo()
-		b.AssertCalls(there[4], there[3], there[2], there[1], there[0], "PUT /v1/lists/meetings {Entries:[Phòng A, Phòng B, Hội trường]}")
-		b.Fake.RecordedCalls = nil
-		b.TapIconButton(i18n.T("common.redo"))
-		took()
-		b.AssertCalls(there[0])
+		w.Tap(i18n.T("common.redo"))
+		expectEqual(r, storedList(r), history[1])
 	})
 }
 
 // Alt and the arrow keys move an entry.
 func TestMoveEntryWithKeyboard(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfMeetingKinds: {"Phòng A", "Phòng B", "Hội trường"}}
-		b.UI.openSuggestionList(roster.ListOfMeetingKinds)
-		list := desktest.FindAll[*sortable.List](b.Canvas)[0]
-		desktest.RowCard(list, "Phòng A").TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyDown, Modifier: fyne.KeyModifierAlt})
-		b.AssertCalls("PUT /v1/lists/meetings {Entries:[Phòng B, Phòng A, Hội trường]}")
-		b.Fake.PendingCallbacks[0](device.NewError("forbidden"))
-		if !b.ShowsText(i18n.Refusal("forbidden")) {
-			t.Error("the refusal is not shown")
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openList(r, "A", "B", "C")
+		moveDown := func() {
+			card, _ := apptest.FindAll[*sortable.List](w)[0].RowWidgets("A")
+			w.Act(func() {
+				card.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyDown, Modifier: fyne.KeyModifierAlt})
+			})
 		}
+
+		moveDown()
+		expectEqual(r, storedList(r), "B, A, C")
+
+		r.Disconnect()
+		moveDown()
+		w.ExpectText(i18n.Refusal("network"))
 	})
 }
 
 // Another user's changes to the list are preserved, and duplicate entries are rejected.
 func TestConcurrentListEdits(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfMeetingKinds: {"Phòng A", "Phòng B"}}
-		b.UI.openSuggestionList(roster.ListOfMeetingKinds)
-		b.TapCard("Phòng B")
-		b.TextFieldAt(0).SetText("Phòng A")
-		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.AssertCalls()
-		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfMeetingKinds: {"Phòng 0", "Phòng A", "Phòng B"}}
-		b.Host.Refresh()
-		b.TextFieldAt(0).SetText("Phòng BB")
-		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.AssertCalls("PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BB]}")
-		b.TextFieldAt(0).SetText("Phòng BBB") // before the response
-		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls(
-			"PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BB]}",
-			"PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BBB]}",
-		)
-		b.Fake.PendingCallbacks[1](nil)
-		b.Host.Stack.HandleEscape()
-		b.Host.Stack.Top().Undo()
-		b.Fake.PendingCallbacks[2](nil)
-		b.AssertCalls(
-			"PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BB]}",
-			"PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng BBB]}",
-			"PUT /v1/lists/meetings {Entries:[Phòng 0, Phòng A, Phòng B]}",
-		)
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openList(r, "A", "B")
+		w.Tap("B")
+		w.Fill(i18n.T("lists.entry"), "A")
+		expectEqual(r, storedList(r), "A, B")
+
+		r.ChangeRoster(roster.SetList{List: roster.ListOfMeetingKinds, Entries: []string{"0", "A", "B"}})
+		r.Stall()
+		w.Fill(i18n.T("lists.entry"), "BB")
+		w.Fill(i18n.T("lists.entry"), "BBB") // before the response
+		r.Reconnect()
+		expectEqual(r, storedList(r), "0, A, BBB")
+
+		w.Back()
+		undo(w)
+		expectEqual(r, storedList(r), "0, A, B")
 	})
 }
 
 // After a refusal the form stays open with its input.
 func TestRefusedListChangeKeepsFormOpen(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openSuggestionList(roster.ListOfPositions)
-		b.PressButton(i18n.T("lists.add"))
-		b.TextFieldAt(0).SetText("Sở Công Thương")
-		b.PressButton(i18n.T("common.add"))
-		b.Fake.PendingCallbacks[0](device.NewError("too_many"))
-		if b.TextFieldAt(0).Text() != "Sở Công Thương" || !b.ShowsText(i18n.Refusal("too_many")) {
-			t.Error("the input was lost, or the refusal is not shown")
+	apptest.Run(t, func(r *apptest.Room) {
+		var full []string
+		for i := range roster.MaxEntries {
+			full = append(full, fmt.Sprint("Loại ", i))
 		}
-	})
-}
 
-// showReorderedList shows a list after an entry was moved.
-func showReorderedList(b harness) {
-	r := b.Fake
-	b.UI.openSuggestionList(roster.ListOfMeetingKinds)
-	entries := b.Fake.Roster.SuggestionEntries(roster.ListOfMeetingKinds)
-	b.UI.moveSuggestion(roster.ListOfMeetingKinds, entries[2], entries[0], b.UI.history.showRefusal)
-	r.PendingCallbacks[len(r.PendingCallbacks)-1](nil)
+		w := openList(r, full...)
+		w.Tap(i18n.T("lists.add"))
+		w.Fill(i18n.T("lists.add"), "Giao ban")
+		w.Tap(i18n.T("common.add"))
+		w.ExpectText(i18n.Refusal("too_many"))
+		expectEqual(r, w.Field(i18n.T("lists.add")).Text(), "Giao ban")
+	})
 }

@@ -1,82 +1,66 @@
-package roomadmin
+package roomadmin_test
 
 import (
 	"testing"
-	"testing/synctest"
-	"time"
 
-	"phonghop/client/internal/ui/desk/desktest"
-	"phonghop/client/internal/ui/desk/deskui"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/shared/domain/roster"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
+
+const lostTablet = "Máy tính bảng 3"
+
+// addOfflineDevice signs a person in on a device that then never connects.
+func addOfflineDevice(r *apptest.Room, person meeting.PersonID, id, name string) {
+	r.T.Helper()
+	_, _, err := r.Services().Accounts.SignIn(r.T.Context(), person, servertest.PIN, protocol.Device{ID: id, Name: name}, "192.168.1.20")
+	r.Must(err)
+}
 
 // Before a device is reported as lost, the user must confirm a dialog that explains the consequences. The user cannot
 // report the device that they are using, or a device already reported as lost.
 func TestLostDeviceIsReported(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		showDevices(b)
-		for _, title := range []string{"vp-may-03", "Máy tính bảng 3"} {
-			b.TapCard(title)
-			if b.ShowsText(i18n.T("lost.ask", title)) {
-				t.Errorf("%s can be reported", title)
-			}
+	apptest.Run(t, func(r *apptest.Room) {
+		addOfflineDevice(r, apptest.Secretary, "lost", lostTablet)
+		w := openPerson(r, secretaryName)
+		w.Tap(i18n.T("lost.title"))
+		expectNotReportable := func(name string) {
+			r.T.Helper()
+			w.Tap(name)
+			w.ExpectNoText(i18n.T("lost.ask", name))
 		}
 
-		b.TapCard("Máy tính bảng 12")
-		if !b.ShowsText(i18n.T("lost.ask_help", "Lê Thu Hà")) {
-			t.Error("the confirmation does not explain the consequences")
-		}
+		w.ExpectText(i18n.T("lost.here"))
+		expectNotReportable("Máy tính bảng 12")
 
-		b.PressButton(i18n.T("lost.report"))
-		b.Fake.PersonDevices[1].Wipe = protocol.WipeModeAll
-		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls("DELETE /v1/people/ha/devices/c")
-		if len(b.Fake.RequestsTo(protocol.ListPersonDevices)) != 2 {
-			t.Error("the list was not reloaded")
-		}
+		w.Tap(lostTablet)
+		w.ExpectText(i18n.T("lost.ask_help", secretaryName))
+		w.Tap(i18n.T("lost.report"))
+		w.ExpectText(i18n.T("lost.reported"))
+		expectNotReportable(lostTablet)
+	})
+}
 
-		b.TapCard("Máy tính bảng 12")
-		if b.ShowsText(i18n.T("lost.ask", "Máy tính bảng 12")) {
-			t.Error("it can be reported again")
-		}
+func TestSignedOutDeviceCanStillBeReported(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addOfflineDevice(r, apptest.Reporter, "lost", "")
+		apptest.Fetch(r, apptest.Secretary, protocol.SetPIN.With(protocol.ChangePINRequest{New: "904417"}, apptest.Reporter))
+
+		w := openPerson(r, reporterName)
+		w.Tap(i18n.T("lost.title"))
+		w.ExpectText(i18n.T("lost.signed_out"))
+		w.Tap(i18n.T("lost.unnamed"))
+		w.ExpectText(i18n.T("lost.ask_help", reporterName))
 	})
 }
 
 func TestAdmissionCodeIsShown(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openPerson("ha")
-		b.TapCard(i18n.T("desk.admit"))
-		b.Fake.PendingCallbacks[len(b.Fake.PendingCallbacks)-1](nil)
-		synctest.Wait()
-		if !b.ShowsText(deskui.FormatPIN("480263917")) {
-			t.Error("the code is not shown")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openPerson(r, reporterName)
+		w.Tap(i18n.T("desk.admit"))
+		w.ExpectText(i18n.T("desk.admit_of", reporterName))
+		expectEqual(r, len(shownDigits(w)), len("480 263 917"))
 	})
-}
-
-func TestGuestsCredentialsAreLeftToTheHomeRoom(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.HomeRooms = map[roster.PersonID]string{"ha": "Phòng A"}
-		b.UI.openPerson("ha")
-		synctest.Wait()
-		if b.ShowsText(i18n.T("desk.admit")) ||
-			b.ShowsText(i18n.T("desk.new_pin")) ||
-			!b.ShowsText(i18n.T("desk.ask_home_room", "Phòng A")) {
-			t.Error("the page offers what only the home room may do")
-		}
-	})
-}
-
-// showDevices shows one device of each kind.
-func showDevices(b harness) {
-	at := time.Date(2026, 12, 18, 0, 41, 7, 0, time.UTC)
-	b.Fake.PersonDevices = []protocol.SignedInDevice{
-		{ID: "d", Device: protocol.Device{Name: "vp-may-03"}, Since: at, Current: true},
-		{ID: "c", Device: protocol.Device{Name: "Máy tính bảng 12"}, Since: at.Add(-time.Hour)},
-		{ID: "b", Since: at.Add(-30 * time.Hour), Wipe: protocol.WipeModeKeepUnsentCommands},
-		{ID: "a", Device: protocol.Device{Name: "Máy tính bảng 3"}, Since: at.Add(-80 * time.Hour), Wipe: protocol.WipeModeAll},
-	}
-	b.UI.openLostDevice("ha")
 }

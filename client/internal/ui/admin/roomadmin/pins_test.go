@@ -1,148 +1,170 @@
-package roomadmin
+package roomadmin_test
 
 import (
-	"fmt"
+	"bytes"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
 	"testing"
+	"time"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/ui/desk/desktest"
-	"phonghop/client/internal/ui/desk/deskui"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
+
+// shownDigits returns the PIN or the admission code that the window shows, in groups of three digits.
+func shownDigits(w *apptest.Window) string {
+	w.T.Helper()
+	texts := w.Texts()
+	at := slices.IndexFunc(texts, regexp.MustCompile(`^\d{3}( \d{3})+$`).MatchString)
+	if at < 0 {
+		w.T.Fatalf("no code among %q", texts)
+	}
+	return texts[at]
+}
+
+func acceptsPIN(r *apptest.Room, person meeting.PersonID, pin string) bool {
+	pin = strings.ReplaceAll(pin, " ", "")
+	_, _, err := r.Services().Accounts.SignIn(r.T.Context(), person, pin, protocol.Device{ID: "check"}, "192.168.1.20")
+	return err == nil
+}
+
+func expectPIN(r *apptest.Room, person meeting.PersonID, pin string) {
+	r.T.Helper()
+	if !acceptsPIN(r, person, pin) {
+		r.T.Errorf("%s cannot sign in with %s", person, pin)
+	}
+}
+
+func expectOnePDF(r *apptest.Room, files []apptest.File) {
+	r.T.Helper()
+	if len(files) != 1 || !bytes.HasPrefix(files[0].Data, []byte("%PDF")) {
+		r.T.Errorf("%d files, want one PDF", len(files))
+	}
+}
+
+// resetPINs gives some people new PINs from the roster.
+func resetPINs(w *apptest.Window, names ...string) {
+	w.TapAction(i18n.T("pins.title"))
+	w.TickRows(names...)
+	w.Tap(i18n.N("pins.give_to", len(names)))
+	w.Tap(i18n.T("pins.give"))
+}
+
+// failPINOf breaks the connection of each request that sets one person's PIN, after a delay.
+func failPINOf(r *apptest.Room, person string, delay time.Duration) {
+	r.Intercept(protocol.SetPIN, func(reply http.ResponseWriter, request *http.Request) {
+		if request.PathValue("person") == person {
+			time.Sleep(delay)
+			panic(http.ErrAbortHandler)
+		}
+		r.Handler().ServeHTTP(reply, request)
+	})
+}
 
 // The user must confirm the PIN reset, and must confirm leaving the page before the PIN printouts are saved.
 func TestBulkPINReset(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.MeetingList.Me.ID = "lan"
-		var kept []byte
-		b.Host.Save = func(name string, data []byte, done func(error)) {
-			kept = data
-			done(nil)
-		}
-		showRoster(b)
-		b.PressButton(i18n.T("pins.title"))
-		if len(matchingLabels(b, "Đỗ Thị Lan")) > 0 {
-			t.Error("the user's own PIN can be reset")
+	apptest.Run(t, func(r *apptest.Room) {
+		const others = 6
+		w := r.OpenSection("people")
+		w.TapAction(i18n.T("pins.title"))
+		picker, _ := w.TableRow(reporterName)
+		if slices.ContainsFunc(picker.Rows(), func(row table.Row) bool { return row.ID == apptest.Secretary }) {
+			r.T.Error("the user's own PIN can be reset")
 		}
 
-		b.TapCard("Lê Thu Hà")
-		b.PressButton(i18n.N("pins.give_to", 1))
-		b.AssertCalls()
-		b.PressButton(i18n.T("common.cancel"))
-		b.PressButton(i18n.T("pins.all"))
-		b.PressButton(i18n.N("pins.give_to", 4))
-		b.PressButton(i18n.T("pins.give"))
-		b.AssertCalls("pins [minh ha hung screen] 6 digits")
-		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 2, TotalCount: 4})
-		if !b.ShowsText(i18n.T("pins.done", 2, 4)) {
-			t.Error("the progress is not shown")
+		w.Tap(reporterName)
+		w.Tap(i18n.N("pins.give_to", 1))
+		w.Tap(i18n.T("common.cancel"))
+		expectPIN(r, apptest.Reporter, servertest.PIN)
+
+		failPINOf(r, apptest.Member, time.Second)
+		r.LoseReplies(protocol.PrintPINHandouts)
+		w.Tap(i18n.T("pins.all"))
+		w.Tap(i18n.N("pins.give_to", others))
+		w.Tap(i18n.T("pins.give"))
+		w.ExpectText(i18n.T("pins.done", others-1, others), i18n.T("pins.wait"))
+		w.Back()
+		w.Tap(i18n.T("desk.stay"))
+
+		r.Wait(10 * time.Second)
+		w.ExpectText(i18n.N("pins.failed", 1, memberName, i18n.Refusal("network")))
+		if acceptsPIN(r, apptest.Reporter, servertest.PIN) {
+			r.T.Error("the old PIN still works")
 		}
 
-		b.Host.Stack.HandleEscape()
-		b.PressButton(i18n.T("desk.stay"))
-		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{
-			DoneCount:    3,
-			TotalCount:   4,
-			FailedPeople: []meeting.PersonID{"hung"},
-			ErrorCode:    "network",
-			Finished:     true,
-		})
+		r.Intercept(protocol.PrintPINHandouts, nil)
+		w.Tap(i18n.T("common.retry"))
+		w.Tap(i18n.T("pins.save"))
+		expectOnePDF(r, w.Desktop.TakeSaved())
+		w.ExpectText(i18n.T("pins.saved"))
 
-		if !b.ShowsText("Đỗ Văn Hưng") {
-			t.Error("the person whose PIN failed is not named")
-		}
-
-		b.PressButton(i18n.T("common.retry"))
-		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{
-			DoneCount:    3,
-			TotalCount:   4,
-			FailedPeople: []meeting.PersonID{"hung"},
-			ErrorCode:    "network",
-			Finished:     true,
-			HandoutPDF:   []byte("%PDF"),
-		})
-
-		b.PressButton(i18n.T("pins.save"))
-		if string(kept) != "%PDF" || !b.ShowsText(i18n.T("pins.saved")) {
-			t.Errorf("saved %q", kept)
-		}
-
-		depth := b.Host.Stack.Depth()
-		b.Host.Stack.HandleEscape() // saved, so no confirmation
-		if b.Host.Stack.Depth() != depth-1 {
-			t.Error("leaving needs a confirmation although the handouts are saved")
-		}
-	})
-}
-
-func matchingLabels(b harness, title string) (out []string) {
-	for _, text := range desktest.ButtonLabels(b.Canvas) {
-		if text == title {
-			out = append(out, text)
-		}
-	}
-	return out
-}
-
-func TestPINIsNotStoredInDraft(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openPINForm(b.Fake.Roster.People[0])
-		b.TextFieldAt(0).SetText("918273")
-		if len(b.Fake.TextsByName) != 0 {
-			t.Errorf("stored drafts: %v", b.Fake.TextsByName)
-		}
-	})
-}
-
-// A new PIN signs the person's devices out, so a stray click must not set one.
-func TestResetPIN(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		showRoster(b)
-		b.TapCard("Lê Thu Hà")
-		b.TapCard(i18n.T("desk.new_pin"))
-		if len(b.Fake.RecordedCalls) > 0 {
-			t.Fatal("the PIN was replaced without a confirmation")
-		}
-
-		b.PressButton(i18n.T("pins.give"))
-		var pin string
-		if _, err := fmt.Sscanf(b.Fake.RecordedCalls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != input.MinPINLength {
-			t.Fatalf("calls = %q", b.Fake.RecordedCalls)
-		}
-
-		b.Fake.PendingCallbacks[0](nil)
-		if !b.ShowsText(deskui.FormatPIN(pin)) {
-			t.Error("the PIN is not shown")
-		}
-
-		b.PressButton(i18n.T("common.done"))
-		b.TapCard(i18n.T("desk.new_pin"))
-		b.PressButton(i18n.T("pins.give"))
-		b.Fake.PendingCallbacks[1](device.NewError("forbidden"))
-		if !b.ShowsText(i18n.Refusal("forbidden")) {
-			t.Error("the refusal is not shown")
-		}
+		w.Back() // saved, so no confirmation
+		expectRoster(w)
 	})
 }
 
 // The slips go to the printer without being saved first.
 func TestPINSlipsPrintDirectly(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		printed := ""
-		b.Host.Save = func(string, []byte, func(error)) { t.Error("the save dialog opened") }
-		b.Host.Print = func(_ string, pdf []byte, done func(error)) {
-			printed = string(pdf)
-			done(nil)
+	uitest.RequireDesktop(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.OpenSection("people")
+		resetPINs(w, reporterName)
+		w.Tap(i18n.T("pins.print"))
+		expectOnePDF(r, w.Desktop.TakePrinted())
+		expectEqual(r, len(w.Desktop.TakeSaved()), 0)
+
+		w.Back()
+		expectRoster(w)
+	})
+}
+
+// A new PIN signs the person's devices out, so a stray click must not set one.
+func TestResetPIN(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openPerson(r, reporterName)
+		w.Tap(i18n.T("desk.new_pin"))
+		expectPIN(r, apptest.Reporter, servertest.PIN)
+
+		w.Tap(i18n.T("pins.give"))
+		expectPIN(r, apptest.Reporter, shownDigits(w))
+
+		w.Tap(i18n.T("common.done"))
+		r.Disconnect()
+		w.Tap(i18n.T("desk.new_pin"))
+		w.Tap(i18n.T("pins.give"))
+		w.ExpectText(i18n.Refusal("network"))
+	})
+}
+
+func TestChosenPINIsNotStoredInADraft(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openPerson(r, reporterName)
+		w.Tap(i18n.T("desk.choose_pin"))
+		w.Fill(i18n.T("signin.pin"), "918273")
+
+		w.Restart()
+		w.Go(route.Administration{Section: "people"})
+		w.PressCell(reporterName, 0)
+		w.Tap(i18n.T("desk.choose_pin"))
+		if w.Field(i18n.T("signin.pin")).Text() == "918273" {
+			r.T.Error("the PIN came back from a draft")
 		}
-		b.UI.resetPINs([]meeting.PersonID{"ha"})
-		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{DoneCount: 1, TotalCount: 1, Finished: true, HandoutPDF: []byte("%PDF")})
-		b.PressButton(i18n.T("pins.print"))
-		b.Host.Stack.HandleEscape()
-		if printed != "%PDF" || b.Host.Stack.Depth() != 0 {
-			t.Errorf("printed %q; %d pages are open", printed, b.Host.Stack.Depth())
-		}
+
+		w.Fill(i18n.T("signin.pin"), "730 281")
+		w.Tap(i18n.T("common.save"))
+		expectPIN(r, apptest.Reporter, servertest.PIN) // a PIN has only digits
+
+		w.Fill(i18n.T("signin.pin"), "730281")
+		w.Tap(i18n.T("common.save"))
+		w.ExpectText("730 281")
+		expectPIN(r, apptest.Reporter, "730281")
 	})
 }

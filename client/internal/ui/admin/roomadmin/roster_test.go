@@ -1,260 +1,263 @@
-package roomadmin
+package roomadmin_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"github.com/google/go-cmp/cmp"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/desk/desktest"
-	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
+
+const (
+	chairName     = "Đỗ Khắc Tường"
+	secretaryName = "Trần Thu Vân"
+	reporterName  = "Lê Thu Hà"
+	memberName    = "Phạm Văn Bình"
+)
+
+func expectEqual[T any](r *apptest.Room, got, want T) {
+	r.T.Helper()
+	if diff := cmp.Diff(want, got); diff != "" {
+		r.T.Error(diff)
+	}
+}
+
+// requestsTo returns the requests since the last call that begin with a prefix, such as "PUT /v1/".
+func requestsTo(w *apptest.Window, prefix string) []string {
+	return slices.DeleteFunc(w.TakeRequests(), func(request string) bool { return !strings.HasPrefix(request, prefix) })
+}
+
+// personNamed returns the zero person if nobody has the name.
+func personNamed(r *apptest.Room, name string) roster.Person {
+	for _, p := range r.Roster().People {
+		if p.Name == name {
+			return p
+		}
+	}
+	return roster.Person{}
+}
+
+func setContact(r *apptest.Room, person meeting.PersonID, contact roster.Contact) {
+	r.T.Helper()
+	apptest.Fetch(r, apptest.Secretary, protocol.SaveContact.With(contact, string(person)))
+}
+
+func contactOf(r *apptest.Room, person meeting.PersonID) roster.Contact {
+	r.T.Helper()
+	contacts, err := r.Services().Mail.Contacts(r.T.Context())
+	r.Must(err)
+	return contacts[person]
+}
+
+// openPerson opens the panel of a person on the roster.
+func openPerson(r *apptest.Room, name string) *apptest.Window {
+	r.T.Helper()
+	w := r.OpenSection("people")
+	w.PressCell(name, 0)
+	return w
+}
+
+func openNewPersonForm(r *apptest.Room) *apptest.Window {
+	r.T.Helper()
+	w := r.OpenSection("people")
+	w.Tap(i18n.T("desk.add_person"))
+	return w
+}
+
+func undo(w *apptest.Window) {
+	w.Canvas.Unfocus()
+	w.Shortcut(&fyne.ShortcutUndo{})
+}
 
 // Contact details are shown in the form, autosaved and can be undone.
 func TestPersonFormEditsContactDetails(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.ContactsByPerson = map[meeting.PersonID]roster.Contact{"hung": {Mail: "hung@hailam.vn", Phone: "0912345678"}}
-		showRoster(b)
-		b.TapCard("Đỗ Văn Hưng")
-		if !b.ShowsText("hung@hailam.vn") {
-			t.Error("the person's page does not show the contact details")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		before := roster.Contact{Mail: "binh@hailam.vn", Phone: "0912345678"}
+		setContact(r, apptest.Member, before)
+		w := openPerson(r, memberName)
+		w.ExpectText(before.Mail)
 
-		b.PressButton(i18n.T("common.edit"))
-		b.TextFieldAt(5).SetText("0987 654 321")
-		b.PressButton(i18n.T("common.done"))
-		b.Fake.PendingCallbacks[0](nil)
-		b.Host.Stack.Top().Undo()
-		b.Fake.PendingCallbacks[1](nil)
-		b.AssertCalls(
-			"PUT /v1/people/hung/contact {Mail:hung@hailam.vn Phone:0987654321}",
-			"PUT /v1/people/hung/contact {Mail:hung@hailam.vn Phone:0912345678}",
-		)
+		w.Tap(i18n.T("common.edit"))
+		w.Fill(i18n.T("emails.phone"), "0987 654 321")
+		w.Tap(i18n.T("common.done"))
+		expectEqual(r, contactOf(r, apptest.Member), roster.Contact{Mail: before.Mail, Phone: "0987654321"})
+
+		undo(w)
+		expectEqual(r, contactOf(r, apptest.Member), before)
 	})
 }
 
 func TestUnloadedContactIsNotOverwritten(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.ErrToReturn = device.NewError("network")
-		showRoster(b)
-		b.TapCard("Đỗ Văn Hưng")
-		b.PressButton(i18n.T("common.edit"))
-		if n := len(desktest.FindAll[*input.TextField](b.Canvas)); n != 4 {
-			t.Errorf("%d fields", n)
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		contact := roster.Contact{Mail: "binh@hailam.vn"}
+		setContact(r, apptest.Member, contact)
+		r.LoseReplies(protocol.ListContacts)
+		w := openPerson(r, memberName)
 
-		b.TextFieldAt(1).SetText("Phó Giám đốc")
-		b.PressButton(i18n.T("common.done"))
-		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls(
-			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
-		)
+		w.Tap(i18n.T("common.edit"))
+		w.ExpectNoText(i18n.T("emails.mail"), i18n.T("emails.phone"))
+		w.Fill(i18n.T("desk.person_position"), "Phó Giám đốc")
+		w.Tap(i18n.T("common.done"))
+		expectEqual(r, personNamed(r, memberName).Position, "Phó Giám đốc")
+		expectEqual(r, contactOf(r, apptest.Member), contact)
 	})
 }
 
 // Text that is typed while a save request is in progress is sent after that request completes. The form closes when
 // everything is saved. One undo reverts all changes made in the form.
 func TestRosterFormAutosaves(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		showRoster(b)
-		b.TapCard("Đỗ Văn Hưng")
-		b.PressButton(i18n.T("common.edit"))
-		b.TextFieldAt(1).SetText("Phó Giám đốc")
-		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.TextFieldAt(1).SetText("Quyền Giám đốc")
-		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.AssertCalls(
-			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
-		)
-		b.PressButton(i18n.T("common.done"))
-		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls(
-			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
-			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Quyền Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
-		)
-		if b.Host.Stack.Depth() != 3 {
-			t.Fatal("the form closed before it was saved")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		before := personNamed(r, memberName)
+		w := openPerson(r, memberName)
+		w.Tap(i18n.T("common.edit"))
 
-		b.Fake.PendingCallbacks[1](nil)
-		if b.Host.Stack.Depth() != 2 {
-			t.Fatal("the form is still open")
-		}
+		r.Stall()
+		w.Fill(i18n.T("desk.person_position"), "Phó Giám đốc")
+		w.Fill(i18n.T("desk.person_position"), "Quyền Giám đốc")
+		w.Tap(i18n.T("common.done"))
+		w.Field(i18n.T("desk.person_position")) // the form is still open
 
-		b.PressButton(i18n.T("common.undo")) // the button in the footer notice
-		b.Fake.PendingCallbacks[2](nil)
-		if p, _ := b.Fake.Roster.Person("hung"); p.Position != "Giám đốc" {
-			t.Errorf("undo restored %q", p.Position)
-		}
+		r.Reconnect()
+		w.ExpectText(i18n.T("accounts.title"))
+		expectEqual(r, personNamed(r, memberName).Position, "Quyền Giám đốc")
+		expectEqual(r, len(requestsTo(w, "PUT /v1/people/")), 2)
+
+		w.Tap(i18n.T("common.undo"))
+		expectEqual(r, personNamed(r, memberName), before)
 	})
 }
 
 // Two users edit the roster at the same time. The test also checks that, after the connection is lost, the form asks
 // before it discards unsaved input.
 func TestConcurrentRosterEdits(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openPerson("hung")
-		p, _ := b.Fake.Roster.Person("hung")
-		b.UI.editPerson(p)
-		b.TextFieldAt(1).SetText("Phó Giám đốc")
+	apptest.Run(t, func(r *apptest.Room) {
+		want := personNamed(r, memberName)
+		w := openPerson(r, memberName)
+		w.Tap(i18n.T("common.edit"))
 
-		for n, q := range b.Fake.Roster.People {
-			if q.ID == "hung" {
-				b.Fake.Roster.People[n].Precedence = 7
-			}
-		}
+		w.Field(i18n.T("desk.person_position")).SetText("Phó Giám đốc") // the other user is faster than the autosave
+		want.Order = 70
+		r.ChangeRoster(roster.SetPerson{Person: want})
+		expectEqual(r, w.Field(i18n.T("desk.person_order")).Text(), "70")
+		want.Position = "Phó Giám đốc"
+		expectEqual(r, personNamed(r, memberName), want)
 
-		b.Host.Refresh()
-		if got := b.TextFieldAt(3).Text(); got != "7" {
-			t.Errorf("the remote change is not shown: %q", got)
-		}
+		r.Disconnect()
+		w.Fill(i18n.T("desk.person_position"), "Quyền Giám đốc")
+		w.Tap(i18n.T("common.done"))
+		w.ExpectText(i18n.Refusal("network"))
 
-		b.PressButton(i18n.T("common.done"))
-		b.Fake.PendingCallbacks[0](device.NewError("network"))
-		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("network")) {
-			t.Fatal("the failed save is not shown")
-		}
-
-		b.Host.Stack.HandleEscape()
-		b.Fake.PendingCallbacks[1](device.NewError("network"))
-		if b.Canvas.Overlays().Top() == nil {
-			t.Error("unsaved input was discarded without confirmation")
-		}
-
-		b.AssertCalls(
-			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}",
-			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}",
-		)
-	})
-}
-
-func TestRoster(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		showRoster(b)
-		b.PressButton(i18n.T("desk.add_person"))
-		b.TextFieldAt(0).SetText("Vũ Thị Mai")
-		b.TextFieldAt(1).SetText("Giám đốc")
-		b.TextFieldAt(3).SetText("70")
-		b.TextFieldAt(6).SetText("12345")
-		b.PressButton(i18n.T("common.add"))
-		b.AssertCalls() // the PIN is too short
-		b.TextFieldAt(6).SetText("482913")
-		b.PressButton(i18n.T("common.add"))
-		b.AssertCalls("add person Vũ Thị Mai|Giám đốc||70|false|person PIN 6 digits")
-		b.PressButton(i18n.T("common.add")) // the request is pending, so nothing is sent twice
-		if len(b.Fake.RecordedCalls) != 1 {
-			t.Fatal("sent twice")
-		}
-
-		b.Fake.PendingCallbacks[0](device.NewError("weak_pin"))
-		if b.TextFieldAt(0).Text() != "Vũ Thị Mai" || !b.ShowsText(i18n.Refusal("weak_pin")) {
-			t.Fatal("the refusal is not shown, or the input was lost")
-		}
-
-		b.PressButton(i18n.T("common.add"))
-		b.Fake.PendingCallbacks[1](nil)
-		if !b.ShowsText("482 913") {
-			t.Error("the new PIN is not shown")
+		w.Back()
+		if w.Canvas.Overlays().Top() == nil {
+			r.T.Error("unsaved input was discarded without confirmation")
 		}
 	})
 }
 
-func TestEditRosterPerson(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		showRoster(b)
-		b.TextFieldAt(0).SetText("do van hung")
-		if n := uitest.CountWholeTableRows(b.Canvas); n != 1 {
-			t.Fatalf("%d people found", n)
-		}
+func TestAddPerson(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openNewPersonForm(r)
+		w.Fill(i18n.T("desk.person_name"), "Vũ Thị Mai")
+		w.Fill(i18n.T("desk.person_position"), "Giám đốc")
+		w.Fill(i18n.T("desk.person_order"), "70")
+		w.Fill(i18n.T("signin.pin"), "12345")
+		w.Tap(i18n.T("common.add"))
+		expectEqual(r, len(requestsTo(w, "POST /v1/people")), 0) // the PIN is too short
 
-		b.TapCard("Đỗ Văn Hưng")
-		b.PressButton(i18n.T("common.edit"))
-		b.TextFieldAt(1).SetText("Phó Giám đốc")
-		b.PressButton(i18n.T("common.done"))
-		b.Fake.PendingCallbacks[0](nil)
-		b.TapCard(i18n.T("desk.choose_pin"))
-		b.TextFieldAt(0).SetText("730 281")
-		b.PressButton(i18n.T("common.save"))
-		b.TextFieldAt(0).SetText("730281")
-		b.PressButton(i18n.T("common.save"))
-		b.Fake.PendingCallbacks[1](nil)
-		b.PressButton(i18n.T("common.done"))
-		b.PressButton(i18n.T("desk.remove_person"))
-		b.PressButton(i18n.T("common.remove"))
-		b.Fake.PendingCallbacks[2](device.NewError("last_secretary"))
-		if !b.ShowsText(i18n.Refusal("last_secretary")) {
-			t.Error("the refusal is not shown")
-		}
+		w.Fill(i18n.T("signin.pin"), "482913")
+		r.Stall()
+		w.Tap(i18n.T("common.add"))
+		w.Tap(i18n.T("common.add")) // the request is pending, so nothing is sent twice
+		r.Reconnect()
+		expectEqual(r, len(requestsTo(w, "POST /v1/people")), 1)
+		w.ExpectText("482 913")
 
-		b.AssertCalls(
-			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
-			`pin hung "" 730281`,
-			"DELETE /v1/people/hung",
-		)
+		got := personNamed(r, "Vũ Thị Mai")
+		expectEqual(r, got, roster.Person{ID: got.ID, Kind: roster.KindPerson, Name: "Vũ Thị Mai", Position: "Giám đốc", Order: 70})
+		expectPIN(r, got.ID, "482913")
 	})
 }
 
 func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		showRoster(b)
-		b.PressButton(i18n.T("desk.add_person"))
-		b.TextFieldAt(0).SetText("Vũ Thị Mai")
-		b.PressButton(i18n.T("common.add"))
-		b.Fake.PendingCallbacks[0](device.NewError("weak_pin"))
-		f := b.TextFieldAt(4)
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openNewPersonForm(r)
+		w.Fill(i18n.T("desk.person_name"), "Vũ Thị Mai")
+		w.Fill(i18n.T("signin.pin"), "111111")
+		w.Tap(i18n.T("common.add"))
+		w.ExpectText(i18n.Refusal("weak_pin"))
+		expectEqual(r, len(apptest.FindAll[*widget.Banner](w)), 0)
+		expectEqual(r, w.Field(i18n.T("desk.person_name")).Text(), "Vũ Thị Mai")
 
-		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(f)
-		if at.Y < 64 || at.Y+f.Size().Height > 800-72 {
-			t.Errorf("the field is from %.0f to %.0f", at.Y, at.Y+f.Size().Height)
+		field := w.Field(i18n.T("signin.pin"))
+		top := fyne.CurrentApp().Driver().AbsolutePositionForObject(field).Y
+		if bottom := top + field.Size().Height; top < 64 || bottom > 800-72 {
+			r.T.Errorf("the field is from %.0f to %.0f", top, bottom)
 		}
-		if len(desktest.FindAll[*widget.Banner](b.Canvas)) != 0 || !b.ShowsText(i18n.Refusal("weak_pin")) {
-			t.Error("the error is not shown at the field")
-		}
+	})
+}
+
+func TestPersonIsFoundEditedAndRemoved(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		want := personNamed(r, memberName)
+		w := r.OpenSection("people")
+		w.Act(func() { apptest.FindAll[*input.TextField](w)[0].SetText("pham van binh") })
+		found, _ := w.TableRow(memberName)
+		expectEqual(r, len(found.Rows()), 1)
+
+		w.Tap(memberName)
+		w.Tap(i18n.T("common.edit"))
+		w.Fill(i18n.T("desk.person_position"), "Phó Giám đốc")
+		w.Tap(i18n.T("common.done"))
+		want.Position = "Phó Giám đốc"
+		expectEqual(r, personNamed(r, memberName), want)
+
+		w.Tap(i18n.T("desk.remove_person"))
+		w.Tap(i18n.T("common.remove"))
+		expectEqual(r, personNamed(r, memberName), roster.Person{})
+	})
+}
+
+func TestLastAdministratorCannotBeRemoved(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openPerson(r, secretaryName)
+		w.Tap(i18n.T("desk.remove_person"))
+		w.Tap(i18n.T("common.remove"))
+		w.ExpectText(i18n.Refusal("last_secretary"))
 	})
 }
 
 func TestOutsiderHasALastDayAndNoRoles(t *testing.T) { // [U15]
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		showNewOutsider(b)
-		if b.ShowsText(i18n.T("desk.room_secretary_help")) {
-			t.Error("an outsider is offered roles")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openNewPersonForm(r)
+		w.Fill(i18n.T("desk.person_name"), "Hà Minh Quân")
+		w.Tap(i18n.T("desk.kind_outsider"))
+		w.ExpectNoText(i18n.T("desk.room_secretary_help"))
 
-		b.TextFieldAt(6).SetText("1/1/2040")
-		b.PressButton(i18n.T("common.add"))
-		if !b.ShowsText(i18n.T("desk.outsider_until_far")) {
-			t.Error("a distant last day is not refused")
-		}
+		w.Fill(i18n.T("desk.outsider_until"), "1/1/2040")
+		w.Tap(i18n.T("common.add"))
+		w.ExpectText(i18n.T("desk.outsider_until_far"))
 
-		b.TextFieldAt(6).SetText("30/11/2026")
-		b.PressButton(i18n.T("common.add"))
-		b.AssertCalls("add person Hà Minh Quân|||910|false|outsider2026-11-30 PIN 6 digits")
+		w.Fill(i18n.T("desk.outsider_until"), "30/11/2026")
+		w.Tap(i18n.T("common.add"))
+		got := personNamed(r, "Hà Minh Quân")
+		expectEqual(r, got, roster.Person{ID: got.ID, Kind: roster.KindOutsider, Name: "Hà Minh Quân", Order: 17, Until: "2026-11-30"})
 	})
 }
 
-func showNewOutsider(b harness) {
-	showRoster(b)
-	b.UI.addToRoster()
-	b.TextFieldAt(0).SetText("Hà Minh Quân")
-	uitest.TapText(b.Canvas, i18n.T("desk.kind_outsider"))
-}
-
 func TestProjectorCannotBeRoomAdmin(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		showRoster(b)
-		b.PressButton(i18n.T("desk.add_person"))
-		if !b.ShowsText(i18n.T("desk.room_secretary_help")) {
-			t.Fatal("a person is not offered admin rights")
-		}
-		uitest.TapText(b.Canvas, i18n.T("role.projector"))
-		if b.ShowsText(i18n.T("desk.room_secretary_help")) {
-			t.Error("a projector account is offered admin rights")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openNewPersonForm(r)
+		w.ExpectText(i18n.T("desk.room_secretary_help"))
+		w.Tap(i18n.T("role.projector"))
+		w.ExpectNoText(i18n.T("desk.room_secretary_help"))
 	})
 }

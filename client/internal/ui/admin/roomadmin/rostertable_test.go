@@ -1,99 +1,84 @@
-package roomadmin
+package roomadmin_test
 
 import (
-	"fmt"
 	"testing"
 
-	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/table"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
-// laptopWindowSize is what a 1366x768 screen leaves for a window between its title bar and the task bar.
-var laptopWindowSize = fyne.NewSize(1366, 720)
-
-func fakeWithManyPeople() *desktest.Fake {
-	f := desktest.FakeWithDraftMeeting()
-	for i := range 2000 {
-		f.Roster.People = append(f.Roster.People, device.PersonRow{
-			ID:       meeting.PersonID(fmt.Sprint("p", i)),
-			Name:     fmt.Sprint("Trần Thị Mai ", i),
-			Position: "Chuyên viên",
-			Unit:     "Phòng Kinh tế",
-		})
-	}
-
-	return f
+func openRosterAtDesk(r *apptest.Room) *apptest.Window {
+	return r.OpenSection("people", apptest.Size(1600, 900), apptest.Mouse)
 }
 
 // A second edit of the same person waits for the first, so that it does not overwrite it.
 func TestRosterInlineEdits(t *testing.T) {
-	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), laptopWindowSize, func(b harness) {
-		showRoster(b)
-		edit := func(column int, text string) { b.EditCell("Đỗ Văn Hưng", column, text) }
-		edit(1, " Phó Giám đốc ")
-		edit(5, "7")
-		b.AssertCalls(
-			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
-		)
-		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls(
-			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
-			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}",
-		)
-		b.Fake.PendingCallbacks[1](device.NewError("network"))
-		if !b.ShowsText(i18n.Refusal("network")) || !b.ShowsText("60") {
-			t.Error("a refused edit must show the error and the old value")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		const positionColumn, mailColumn, orderColumn = 1, 3, 5
+		want := personNamed(r, memberName)
+		w := openRosterAtDesk(r)
+		w.ExpectSnapshot("roster")
 
-		b.Fake.RecordedCalls = nil
-		edit(3, "not an address")
-		b.AssertCalls()
-		if !b.ShowsText(i18n.T("emails.bad_mail")) {
-			t.Error("an invalid address is not refused")
-		}
+		r.Stall()
+		w.EditCell(memberName, positionColumn, " Phó Giám đốc ")
+		w.EditCell(memberName, orderColumn, "70")
+		r.Reconnect()
+		want.Position = "Phó Giám đốc"
+		want.Order = 70
+		expectEqual(r, personNamed(r, memberName), want)
 
-		b.Host.Stack.Top().Undo()
-		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}")
+		r.Disconnect()
+		w.EditCell(memberName, orderColumn, "80")
+		w.ExpectText(i18n.Refusal("network"))
+		w.ExpectRow(memberName, "70")
+
+		r.Reconnect()
+		undo(w)
+		want.Order = 7
+		expectEqual(r, personNamed(r, memberName), want)
+
+		w.TakeRequests()
+		w.EditCell(memberName, mailColumn, "not an address")
+		w.ExpectText(i18n.T("emails.bad_mail"))
+		expectEqual(r, len(requestsTo(w, "PUT /v1/people/")), 0)
 	})
 }
 
 func TestRosterActionsOnSelection(t *testing.T) {
-	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), laptopWindowSize, func(b harness) {
-		b.Fake.MeetingList.Me.ID = "lan"
-		showRoster(b)
-		choose := func() {
-			for _, name := range []string{"Đỗ Thị Lan", "Lê Thu Hà", "Đỗ Văn Hưng"} {
-				uitest.TapRowCheckbox(b.Canvas, name)
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openRosterAtDesk(r)
+		act := func(actionKey, confirmKey string) {
+			for _, name := range []string{secretaryName, reporterName, memberName} {
+				w.Act(func() { uitest.TapRowCheckbox(w.Canvas, name) })
 			}
+			w.Tap(i18n.T("table.selected", "3"))
+			w.Tap(i18n.T(actionKey))
+			w.Tap(i18n.T(confirmKey))
 		}
 
-		choose()
-		act := func(key string) {
-			b.PressButton(i18n.T("table.selected", "3"))
-			desktest.AdvanceTime(2 * widget.DoubleTapGuardDelay)
-			uitest.TapText(b.Canvas, i18n.T(key))
-		}
+		act("desk.new_pin", "pins.give")
+		expectEqual(r, requestsTo(w, "PUT /v1/people/"), []string{"PUT /v1/people/reporter/pin", "PUT /v1/people/member/pin"})
+		w.Back()
+		w.Tap(i18n.T("desk.leave"))
 
-		act("common.remove")
-		b.PressButton(i18n.T("common.remove"))
-		b.Fake.PendingCallbacks[0](nil)
-		b.Fake.PendingCallbacks[1](device.NewError("network"))
-		if len(b.Fake.RecordedCalls) != 2 || !b.ShowsText(i18n.Refusal("network")) || b.Fake.RecordedCalls[1] == "remove person lan" {
-			t.Errorf("calls = %q; want two other people before the user, and the error shown", b.Fake.RecordedCalls)
-		}
+		// The user comes last, because the refusal stops the removal.
+		act("common.remove", "common.remove")
+		w.ExpectText(i18n.Refusal("last_secretary"), secretaryName)
+		w.ExpectNoText(reporterName, memberName)
+	})
+}
 
-		b.Fake.RecordedCalls = nil
-		desktest.FindAll[*table.Table](b.Canvas)[0].SetSelection()
-		choose()
-		act("desk.new_pin")
-		b.PressButton(i18n.T("pins.give"))
-		b.AssertCalls("pins [ha hung] 6 digits")
+func TestRemovalStopsAtTheFirstFailure(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openRosterAtDesk(r)
+		w.TickRows(reporterName, memberName)
+		r.LoseReplies(protocol.RemovePerson)
+
+		w.Tap(i18n.T("table.selected", "2"))
+		w.Tap(i18n.T("common.remove"))
+		w.Tap(i18n.T("common.remove"))
+		w.ExpectText(i18n.Refusal("network"), memberName)
 	})
 }
