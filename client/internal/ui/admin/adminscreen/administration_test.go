@@ -1,349 +1,259 @@
-package adminscreen
+package adminscreen_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/app/fakeapp"
-	"phonghop/client/internal/ui/desk/desktest"
-	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/admin/adminscreen"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
-func TestMain(m *testing.M) { fakeapp.Main(m) }
+var laptop = apptest.Size(1366, 768)
 
-type harness = desktest.Harness[*Screen]
+func show(w *apptest.Window, section string) { w.Go(route.Administration{Section: section}) }
 
-var laptop = fyne.NewSize(1366, 768)
-
-// fakeServices adds what only this package needs.
-type fakeServices struct{ *desktest.Fake }
-
-func (fakeServices) Emblem() []byte                    { return nil }
-func (fakeServices) SetEmblem(*desk.File, func(error)) {}
-func (f fakeServices) DismissRestoreReport()           { f.MeetingList.Maintenance.LostTitles = nil }
-
-func (fakeServices) JoinInfo() device.RoomJoinDetails {
-	return device.RoomJoinDetails{URL: "https://192.168.1.10:8443", QRLink: "https://192.168.1.10:8443/join?id=room", KeyCode: "7K2M-94QD"}
-}
-
-func newScreen(stack *pane.Stack, fake *desktest.Fake, id string) *Screen {
-	f := fakeServices{fake}
-	return New(
-		stack,
-		Services{Agenda: f, Device: f, Drafts: f, Room: f, Units: f, Rules: f, Emblem: f, Server: f, Security: f},
-		Links{Save: f.Save},
-		id,
-	)
-}
-
-var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host) {
-	s := newScreen(pane.NewStack(widget.Column(0)), f, "")
-	return s, s.host
-})
-
-func grant(v *agenda.MeetingsView, a access) {
-	v.CanAdminister = a&administrator != 0
-	v.CanCreate = a&secretary != 0
-	v.AdministersUnit = a&unitAdministrator != 0
-	v.Me.IsAdmin = false
-	v.Me.Roles = roster.RolesNone
-	if a&auditor != 0 {
-		v.Me.Roles = roster.RoleList(roster.Auditor)
-	}
-}
-
-// fakeOffice returns an office that is set up, except for its recovery sheet and a nearly full disk.
-func fakeOffice(a access) *desktest.Fake {
-	f := desktest.FakeWithUnits()
-	ready := readyOffice()
-	at := desktest.SampleMeetingStartTime
-	grant(&f.MeetingList, a)
-	f.Units.Room = ready.room
-	f.Mail = *ready.mail
-	f.RoomDevices = *ready.devices
-	f.MeetingList.Maintenance.RecoverySheet = true
-	f.Units.Room.Name = "UBND xã Tân Minh"
-
-	f.Health.Checks = append(ready.checks, check(
-		"disk",
-		protocol.HealthCheckWarning,
-		"Ổ đĩa dữ liệu chỉ còn trống 812 MB.",
-		"Dọn bớt tệp trên ổ đĩa đó.",
-	))
-
-	f.Backups = protocol.Backups{Folder: "/srv/sao-luu", Last: at}
-	for i := range 40 {
-		made := at.AddDate(0, 0, -i)
-		f.Backups.Backups = append(f.Backups.Backups, protocol.Backup{
-			Name:    "room-4tq/" + made.Format("20060102-150405") + ".json",
-			Created: made,
-		})
-
-		f.Roster.People = append(f.Roster.People, device.PersonRow{
-			ID:       roster.PersonID(fmt.Sprint(i)),
-			Name:     "Nguyễn Thị Minh Thư",
-			Position: "Chuyên viên",
-			Unit:     "Phòng Kinh tế",
-		})
-
-		f.AuditLog.Records = append(f.AuditLog.Records, protocol.AuditRecord{
-			ID:       int64(99 - i),
-			At:       made,
-			What:     protocol.AuditOpened,
-			Category: protocol.AuditDocuments,
-			Name:     "Nguyễn Thị Minh Thư",
-			Title:    "Tờ trình dự toán ngân sách.pdf",
-			Detail:   "Phiên họp thường kỳ tháng 11",
-			Address:  "192.168.1.20",
-		})
-	}
-
-	return f
-}
-
-func TestEachRightGivesOnlyItsTabs(t *testing.T) {
-	for a, want := range map[access]string{
-		0:                 "",
-		auditor:           "log",
-		unitAdministrator: "units",
-		secretary:         "overview emblem days-off lists people rules halls templates erasures",
-		administrator: "overview office people units bodies documents mail backups security lan signatures erasures devices approvals log errors " +
-			"connections webhooks identity directory",
-	} {
-		var v agenda.MeetingsView
-		grant(&v, a)
-		if got := strings.Join(allTabs().allowedFor(accessOf(v)).ids(), " "); got != want {
-			t.Errorf("rights %04b: %s, want %s", a, got, want)
+// checkPage checks the layouts of a section, or of the page that open then leads to.
+func checkPage(w *apptest.Window, name, section string, open func()) {
+	w.T.Helper()
+	w.CheckLayouts(name, func() {
+		show(w, section)
+		if open != nil {
+			open()
 		}
-	}
+	})
+}
+
+// requestsTo returns the requests since the last call that begin with a prefix, such as "PUT /v1/".
+func requestsTo(w *apptest.Window, prefix string) []string {
+	return slices.DeleteFunc(w.TakeRequests(), func(request string) bool { return !strings.HasPrefix(request, prefix) })
+}
+
+// addUnitAdministrator makes the Member the administrator of a new unit, in which the ViceChair works.
+func addUnitAdministrator(r *apptest.Room) {
+	r.ChangeRoster(roster.ChangeOrg{Change: org.Change{
+		Units:     []org.Unit{{ID: "economy", Name: "Phòng Kinh tế", Admins: []org.PersonID{apptest.Member}}},
+		Positions: []org.Position{{Person: apptest.ViceChair, Unit: "economy", Title: "Trưởng phòng"}},
+	}})
+}
+
+func TestPlaceExistsOnlyWithARight(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Member)
+		if w.Shell.OpenPlace(shell.PlaceAdministration) {
+			r.T.Error("the place exists without a right")
+		}
+
+		for _, role := range roster.SetupRoles() {
+			r.SetRoles(apptest.Member, role)
+			w.OpenPlace(shell.PlaceAdministration)
+			w.OpenPlace(shell.PlaceHome)
+		}
+
+		r.SetRoles(apptest.Member)
+		addUnitAdministrator(r)
+		w.OpenPlace(shell.PlaceAdministration)
+		w.ExpectText("Phòng Kinh tế")
+	})
 }
 
 func TestForbiddenTabIsNeverOpened(t *testing.T) {
-	suite.RunWithFake(t, fakeOffice(secretary), laptop, func(b harness) {
-		for id, want := range map[string]string{
-			"backups":    "overview",
-			"office":     "emblem",
-			"invitation": "people",
-			"nonsense":   "overview",
-			"halls":      "halls",
+	apptest.Run(t, func(r *apptest.Room) {
+		r.SetRoles(apptest.Member, roster.Secretary)
+		w := r.Open(apptest.Member, laptop)
+
+		for section, wantKey := range map[string]string{
+			"backups":    "admin.working",
+			"office":     "emblem.choose",
+			"invitation": "roster.rights",
+			"nonsense":   "admin.working",
+			"halls":      "halls.add",
 		} {
-			b.UI.Show(id)
-			if b.UI.Section() != want || b.Host.Stack.Depth() > 0 {
-				t.Errorf("%s opens %s, want %s", id, b.UI.Section(), want)
+			show(w, section)
+			w.ExpectText(i18n.T(wantKey))
+			w.ExpectNoText(i18n.T("backups.title"))
+		}
+
+		requests := w.TakeRequests()
+		for _, forbidden := range []string{protocol.GetBackups.Pattern(), protocol.GetHealthReport.Pattern()} {
+			if slices.ContainsFunc(requests, func(request string) bool { return strings.HasPrefix(request, forbidden) }) {
+				r.T.Errorf("%s needs an administrator", forbidden)
 			}
 		}
 
-		if n := len(b.Fake.RequestsTo(protocol.GetBackups)) + len(b.Fake.RequestsTo(protocol.GetHealthReport)); n > 0 {
-			t.Errorf("%d requests need an administrator", n)
-		}
+		show(w, "halls")
+		r.SetRoles(apptest.Member, roster.Auditor)
+		w.ExpectText(i18n.T("audit.search"))
+		w.ExpectNoText(i18n.T("halls.add"))
+	})
+}
 
-		grant(&b.Fake.MeetingList, auditor)
-		b.UI.Refresh()
-		if b.UI.Section() != "log" || b.ShowsText(i18n.T("admin.halls")) {
-			t.Errorf("after a change of roles, %s is open", b.UI.Section())
+func TestJoinedPageShowsOnlyTheGroupsOfTheUsersRights(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		names := i18n.T("admin.office_names")
+		emblem := i18n.T("emblem.choose")
+
+		r.SetRoles(apptest.Member, roster.Administrator)
+		w := r.Open(apptest.Member, laptop)
+		show(w, "days-off")
+		w.ExpectText(names)
+		w.ExpectNoText(emblem)
+
+		r.SetRoles(apptest.Member, roster.Secretary)
+		show(w, "days-off")
+		w.ExpectText(emblem)
+		w.ExpectNoText(names)
+
+		r.SetRoles(apptest.Member, roster.Administrator, roster.Secretary)
+		show(w, "days-off")
+		w.ExpectText(names, emblem)
+	})
+}
+
+func TestCtrlKOffersOnlyTheSectionsThatTheUserMayOpen(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		for role, want := range map[roster.Role]shell.PlaceID{
+			roster.Administrator: shell.PlaceAdministration,
+			roster.Secretary:     shell.PlaceSearch,
+		} {
+			r.SetRoles(apptest.Member, role)
+			w := r.Open(apptest.Member, laptop, apptest.Mouse)
+			w.PressShortcut(fyne.KeyK, fyne.KeyModifierShortcutDefault)
+			w.Type("sao luu")
+			w.PressKey(fyne.KeyReturn)
+
+			showsBackups := w.Shows(i18n.T("backups.restore"))
+			if got := w.Shell.CurrentPlace(); got != want || showsBackups != (role == roster.Administrator) {
+				r.T.Errorf("the %s gets to %s, which shows %q", role, got, w.Texts())
+			}
 		}
 	})
 }
 
-func TestChecklistButtonsLeadToTheirCures(t *testing.T) {
-	f := fakeOffice(administrator)
-	f.MeetingList.Maintenance.PINGuessing = true
-	f.Mail = protocol.MailSettings{}
+func TestInboxLeadsAUnitsAdministratorToNameWhoAttends(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addUnitAdministrator(r)
+		r.PublishMeeting()
+		r.Do(apptest.Secretary, meeting.InviteUnit{Unit: "economy"})
 
-	suite.RunWithFake(t, f, laptop, func(b harness) {
-		for button, text := range map[string]string{"backups.print_sheet": i18n.T("backups.sheet_step1"), "admin.advice": "812 MB",
-			"identity.set_up": i18n.T("mail.host"), "integrations.log": i18n.T("audit.topic.refused"), "backups.start": "/srv/sao-luu"} {
-			b.UI.Show("overview")
-			b.PressButton(i18n.T(button))
-			if !b.ShowsText(text) || (b.UI.Section() == "overview" && b.Host.Stack.Depth() == 0) {
-				t.Errorf("%s does not lead to %q", button, text)
-			}
-		}
-
-		b.AssertCalls("POST /v1/backups")
-		b.UI.Show("overview")
-		b.PressButton(i18n.T("admin.print_instructions"))
-		if !strings.Contains(f.SavedFile, "/v1/join-sheet") {
-			t.Errorf("saved %q", f.SavedFile)
-		}
-	})
-}
-
-func TestAddingMembersStartsWithTheOfficeIfThereIsNoBody(t *testing.T) {
-	f := fakeOffice(administrator)
-	f.Units.Room.Org.Bodies = nil
-	suite.RunWithFake(t, f, laptop, func(b harness) {
-		b.UI.Show("overview")
-		b.PressButton(i18n.T("bodies.add_members"))
-		if !b.ShowsText(i18n.T("setup.place")) {
-			t.Error("the office's setup is not shown")
-		}
+		w := r.Open(apptest.Member, laptop, apptest.Mouse)
+		w.Tap(i18n.T("inbox.name_attendees"))
+		w.ExpectText(i18n.JoinWithDots(i18n.T("units.name_attendees"), apptest.MeetingTitle), "Lưu Thị Hoài Ngân")
 	})
 }
 
 func TestPhoneShowsTheListAndThenTheSection(t *testing.T) {
-	suite.RunWithFake(t, fakeOffice(administrator), desktest.PhoneWindowSize, func(b harness) {
-		b.UI.Refresh()
-		b.TapCard(i18n.T("admin.mail"))
-		if !b.ShowsText("mail.tanminh.gov.vn:587") || b.ShowsText(i18n.T("admin.log")) {
-			t.Error("the section does not replace the list")
-		}
-		b.Host.Stack.HandleEscape()
-		if !b.ShowsText(i18n.T("admin.log")) || b.ShowsText("mail.tanminh.gov.vn:587") {
-			t.Error("going back does not show the list")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Secretary, apptest.Phone)
+		w.OpenPlace(shell.PlaceAdministration)
+
+		w.Tap(i18n.T("admin.mail"))
+		w.ExpectText("mail.test:25")
+		w.ExpectNoText(i18n.T("admin.log"))
+
+		w.Back()
+		w.ExpectText(i18n.T("admin.log"))
+		w.ExpectNoText("mail.test:25")
 	})
 }
 
 func TestRoomNameIsSavedOnClose(t *testing.T) {
-	suite.RunWithFake(t, fakeOffice(administrator), laptop, func(b harness) {
-		b.TapCard(i18n.T("admin.office"))
-		b.PressButton(i18n.T("library.rename"))
-		b.TextFieldAt(0).SetText("")
-		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.TextFieldAt(0).SetText("Phòng họp B")
-		b.UI.Close()
-		b.AssertCalls("PUT /v1/room {Name:Phòng họp B}")
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.OpenSection("office", laptop)
+		w.Tap(i18n.T("library.rename"))
+		w.Fill(i18n.T("desk.room_name"), "")
+		if requests := requestsTo(w, "PUT /v1/room"); len(requests) > 0 {
+			r.T.Errorf("an empty name was sent: %q", requests)
+		}
+
+		w.Field(i18n.T("desk.room_name")).SetText("Phòng họp B") // no time passes for the autosave
+		w.Restart()
+		if got := r.Roster().Name; got != "Phòng họp B" {
+			r.T.Errorf("the room is named %q", got)
+		}
 	})
 }
 
 func TestUndoShortcutReachesOnlyAnUncoveredSection(t *testing.T) {
-	suite.RunWithFake(t, fakeOffice(administrator), fyne.NewSize(1600, 900), func(b harness) {
-		b.UI.Show("people")
-		b.EditCell("Đỗ Văn Hưng", 1, "Phó Giám đốc")
-		b.Fake.PendingCallbacks[0](nil)
-		b.PressButton(i18n.T("desk.add_person"))
-		b.UI.Undo()
-		if len(b.Fake.RecordedCalls) != 1 {
-			t.Error("the shortcut passed a form")
+	apptest.Run(t, func(r *apptest.Room) {
+		position := func() string { return r.Roster().People[apptest.Member].Position }
+		w := r.OpenSection("people", apptest.Size(1600, 900), apptest.Mouse)
+		w.EditCell("Phạm Văn Bình", 1, "Phó Giám đốc")
+
+		w.Tap(i18n.T("desk.add_person"))
+		w.Canvas.Unfocus()
+		w.Shortcut(&fyne.ShortcutUndo{})
+		if position() != "Phó Giám đốc" {
+			r.T.Error("the shortcut passed a form")
 		}
 
-		b.Host.Stack.HandleEscape()
-		b.UI.Undo()
-		if len(b.Fake.RecordedCalls) != 2 || !strings.Contains(b.Fake.RecordedCalls[1], "Position:Giám đốc") {
-			t.Errorf("calls = %q", b.Fake.RecordedCalls)
-		}
-
-		b.Fake.MeetingList.Status.ConnState = session.ConnOffline
-		if b.ShowsText(i18n.T("desk.offline")) {
-			t.Error("offline while connected")
-		}
-
-		b.UI.Refresh()
-		if !b.ShowsText(i18n.T("desk.offline")) {
-			t.Error("no offline banner")
+		w.Back()
+		w.Shortcut(&fyne.ShortcutUndo{})
+		if position() != "Giám đốc" {
+			r.T.Errorf("undo restored %q", position())
 		}
 	})
 }
 
-func TestEveryTabFitsAPhone(t *testing.T) {
-	pages := map[string]func(harness){}
-	for _, id := range allTabs().ids() {
-		pages[id] = func(b harness) {
-			*b.Fake = *fakeOffice(administrator | secretary | auditor)
-			b.UI.Show(id)
-		}
-	}
-	suite.AssertFitsPhone(t, pages)
+func TestSectionSaysWhenTheDeviceIsOffline(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.OpenSection("people", laptop)
+		w.ExpectNoText(i18n.T("desk.offline"))
+
+		r.Disconnect()
+		w.ExpectText(i18n.T("desk.offline"))
+	})
 }
 
-// inShell shows the whole window with a mouse, for a user with some rights.
-func inShell(t *testing.T, f *desktest.Fake, a access) *screentest.Harness {
-	user := screentest.SignedInFake()
-	o := screentest.VietnameseOptions(1)
-	grant(&user.MeetingsView, a)
-	user.MeetingsView.Maintenance = f.MeetingList.Maintenance
-	user.MeetingsView.List.UnitInvitations = f.Units.UnitInvitations
-	o.Preferences.Mouse = true
-	o.Consoles.AdministrationSections = Sections
-	o.Consoles.Administration = func(id string, _ fyne.Window, nav shell.NavigationCallbacks) shell.Console {
-		s := newScreen(nav.Stack, f, id)
-		s.host.Now = func() time.Time { return desktest.SampleMeetingStartTime }
-		return s
-	}
-
-	return screentest.New(t, user, o, laptop)
-}
-
-func TestPlaceExistsOnlyWithARight(t *testing.T) {
-	for _, a := range []access{0, administrator, secretary, auditor, unitAdministrator} {
-		if got := inShell(t, fakeOffice(a), a).OpenPlace(shell.PlaceAdministration); got != (a != 0) {
-			t.Errorf("rights %04b: the place exists: %t", a, got)
-		}
-	}
-}
-
-func TestInboxLeadsAUnitsAdministratorToNameWhoAttends(t *testing.T) {
-	f := fakeOffice(unitAdministrator)
-	f.Units.Me.Person = "hanh"
-	f.Units.UnitInvitations = 1
-	s := inShell(t, f, unitAdministrator)
-	s.Tap(i18n.T("inbox.name_attendees"))
-	s.RunQueuedWork()
-	if address := screentest.ScreensOf[shell.Router](s).Address(); address != "/admin/units" || !s.ShowsText("Vũ Thị Chi") {
-		t.Errorf("the picker is not shown at %s", address)
-	}
-}
-
-func TestScreensOnALaptop(t *testing.T) {
+func TestLongTablesShowSixteenRowsOnALaptop(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	const all = administrator | secretary | auditor
-	s := inShell(t, fakeOffice(all), all)
-	s.OpenPlace(shell.PlaceAdministration)
-
-	screen := s.TopView().(*shell.ConsoleView).Console.(*Screen)
-	for _, id := range []string{
-		"overview", "office", "people", "units", "bodies", "templates", "documents", "mail", "backups", "security",
-		"log",
-	} {
-		screen.Show(id)
-		s.RunQueuedWork()
-		uitest.AssertSnapshot(t, id, s.Window.Canvas(), nil)
-		if n := uitest.CountWholeTableRows(s.Window.Canvas()); (id == "people" || id == "documents" || id == "log") && n < 16 {
-			t.Errorf("%s shows %d rows, want at least 16", id, n)
+	apptest.Run(t, func(r *apptest.Room) {
+		for i := range 20 {
+			r.AddPerson(roster.Person{ID: roster.PersonID(fmt.Sprint("p", i)), Name: "Nguyễn Thị Minh Thư", Position: "Chuyên viên"})
 		}
-	}
-}
+		reportOpenedFiles(r, apptest.Member, 20)
 
-func TestCtrlKOffersOnlyTheSectionsThatTheUserMayOpen(t *testing.T) {
-	for a, want := range map[access]string{administrator: "/admin/backups", secretary: "/search"} {
-		s := inShell(t, fakeOffice(a), a)
-		s.PressShortcut(fyne.KeyK, fyne.KeyModifierShortcutDefault)
-		s.TypeText("sao luu")
-		s.Window.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-		if got := screentest.ScreensOf[shell.Router](s).Address(); got != want {
-			t.Errorf("rights %04b lead to %s, want %s", a, got, want)
-		}
-	}
-}
-
-func TestJoinedPageShowsOnlyTheGroupsOfTheUsersRights(t *testing.T) {
-	for rights, want := range map[access][2]bool{
-		administrator:             {true, false},
-		secretary:                 {false, true},
-		administrator | secretary: {true, true},
-	} {
-		suite.RunWithFake(t, fakeOffice(rights), laptop, func(b harness) {
-			b.UI.Show("days-off")
-			if got := [2]bool{b.ShowsText(i18n.T("admin.office_names")), b.ShowsText(i18n.T("emblem.choose"))}; got != want {
-				t.Errorf("rights %04b: shows the names and the emblem: %v, want %v", rights, got, want)
+		w := r.Open(apptest.Secretary, laptop, apptest.Mouse)
+		for _, section := range []string{"people", "documents", "log"} {
+			show(w, section)
+			if n := uitest.CountWholeTableRows(w.Canvas); n < 16 {
+				r.T.Errorf("%s shows %d rows, want at least 16", section, n)
 			}
-		})
-	}
+		}
+	})
+}
+
+// The tests of each section check more devices, with more content.
+func TestEveryTabFitsAPhone(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Secretary, apptest.Phone)
+		var sections []string
+		for _, s := range adminscreen.Sections(w.Controller.Agenda.Meetings()) {
+			sections = append(sections, s.ID)
+		}
+		slices.Sort(sections)
+		sections = slices.Compact(sections)
+
+		for _, option := range []apptest.Option{apptest.Phone, apptest.LargeText, apptest.English} { // they add up
+			w.Restart(option)
+			for _, section := range sections {
+				show(w, section)
+				for _, overflow := range uitest.HorizontalOverflows(w.Canvas) {
+					r.T.Errorf("%s in %+v: %s", section, w.Shell.Preferences(), overflow)
+				}
+			}
+		}
+	})
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/desk/desktest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
@@ -21,22 +20,22 @@ func check(id, state, summary, advice string) protocol.HealthCheck {
 
 // readyOffice returns the facts of an office that has finished its setup.
 func readyOffice() facts {
-	v := desktest.FakeWithUnits().Units
-	v.Room.Org = org.Apply(
-		v.Room.Org,
-		official.Office{
-			Level:           official.Commune,
-			Place:           "Tân Minh",
-			Chairman:        "an",
-			CouncilChairman: "an",
-			HeadOfOffice:    "lan",
-		}.Propose(v.Room.Org),
-	)
+	room := roster.State{People: map[roster.PersonID]roster.Person{
+		"an":   {ID: "an", Kind: roster.KindPerson},
+		"lan":  {ID: "lan", Kind: roster.KindPerson},
+		"hanh": {ID: "hanh", Kind: roster.KindPerson},
+		"chi":  {ID: "chi", Kind: roster.KindPerson},
+	}}
+
+	office := official.Office{Level: official.Commune, Place: "Tân Minh", Chairman: "an", CouncilChairman: "an", HeadOfOffice: "lan"}
+	setup := office.Propose(room.Org)
+	setup.Bodies[0].Members = append(setup.Bodies[0].Members, org.Membership{Person: "hanh"})
+	room.Org = org.Apply(room.Org, setup)
 
 	return facts{
 		isAdministrator: true,
-		room:            v.Room,
-		today:           v.Me.Today,
+		room:            room,
+		today:           "2026-11-23",
 		mail:            &protocol.MailSettings{Host: "mail.tanminh.gov.vn", Port: 587, From: "vanphong@tanminh.gov.vn"},
 		devices: &protocol.AllDevices{
 			Devices: []protocol.DeviceState{
