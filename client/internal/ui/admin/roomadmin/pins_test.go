@@ -71,6 +71,7 @@ func failPINOf(r *apptest.Room, person string, delay time.Duration) {
 
 // The user must confirm the PIN reset, and must confirm leaving the page before the PIN printouts are saved.
 func TestBulkPINReset(t *testing.T) {
+	uitest.RequireDesktop(t)
 	apptest.Run(t, func(r *apptest.Room) {
 		const others = 6
 		w := r.OpenSection("people")

@@ -47,6 +47,7 @@ func TestRosterInlineEdits(t *testing.T) {
 }
 
 func TestRosterActionsOnSelection(t *testing.T) {
+	uitest.RequireDesktop(t)
 	apptest.Run(t, func(r *apptest.Room) {
 		w := openRosterAtDesk(r)
 		act := func(actionKey, confirmKey string) {
