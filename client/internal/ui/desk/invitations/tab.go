@@ -75,13 +75,26 @@ func (inv *Pages) NewTab() pane.Tab {
 		if isWide {
 			return pane.WithSidebar(t.register.Object(), side, sideWidth)
 		}
-		t.register.SetActions(widget.NewButton(i18n.T("desk.send_details"), widget.ButtonTinted, func() {
-			inv.host.Push(&pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.invitation"), inv.host.Back, nil, side)})
-		}))
+		t.register.SetActions(widget.NewButton(i18n.T("desk.send_details"), widget.ButtonTinted, t.openSide))
 		return t.register.Object()
 	})
 
 	return t
+}
+
+// openSide shows the column in a panel. It builds objects of its own, because the tab shows the column too once the window is wide.
+func (t *tab) openSide() {
+	t.host.Push(&pane.Page{
+		IsPanel: true,
+		Load: func() (any, bool) {
+			model, _ := t.loadSide()
+			return model, true
+		},
+		Build: func() fyne.CanvasObject {
+			_, build := t.loadSide()
+			return pane.FormLayout(i18n.T("desk.invitation"), t.host.Back, nil, build())
+		},
+	})
 }
 
 func (t *tab) Object() fyne.CanvasObject { return t.content }
@@ -99,6 +112,14 @@ func (t *tab) Refresh() {
 		return nil
 	})
 
+	if model, build := t.loadSide(); t.side.RebuildIfChanged(model, build) {
+		t.content.Refresh()
+	}
+}
+
+// loadSide returns the model of the checks and the details, and the function that draws it.
+func (t *tab) loadSide() (sideModel, func() fyne.CanvasObject) {
+	v := t.meeting.View
 	checks := t.checks()
 	side := sideModel{
 		checks:      checks.Model,
@@ -111,11 +132,9 @@ func (t *tab) Refresh() {
 		isUnitDraft: v.IsUnitDraft,
 		isAvailable: t.isAvailable(),
 	}
-	build := func() fyne.CanvasObject {
+
+	return side, func() fyne.CanvasObject {
 		return widget.Column(theme.Gap, append(t.buildSide(side), checks.Draw()...)...)
-	}
-	if t.side.RebuildIfChanged(side, build) {
-		t.content.Refresh()
 	}
 }
 
