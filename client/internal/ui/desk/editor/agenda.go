@@ -118,8 +118,12 @@ func (a *agendaView) Refresh() {
 	}
 
 	item, _ := a.Meeting.FindItem(a.Meeting.SelectedItemID)
-	changed = a.votes.Refresh(a.Meeting.ID, item) || changed
-	changed = a.script.Refresh(a.Meeting.ID, item) || changed
+	hasNewVotes := a.votes.Refresh(a.Meeting.ID, item)
+	hasNewScript := a.script.Refresh(a.Meeting.ID, item)
+	if hasNewVotes || hasNewScript {
+		a.details.ConnectToParentScroll()
+		changed = true
+	}
 
 	if changed {
 		a.content.Refresh()

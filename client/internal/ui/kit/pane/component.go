@@ -57,9 +57,7 @@ func (p *Component) RebuildIfChanged(model any, build func() fyne.CanvasObject) 
 
 	if o != nil {
 		p.container.Objects = []fyne.CanvasObject{o}
-		if p.ParentScroll != nil {
-			connectControlsToScrollFunc(p.ParentScroll, func(interface{ SetParentScroll(*widget.Scroll) }) {}, p.container.Objects)
-		}
+		p.ConnectToParentScroll()
 	}
 
 	p.container.Refresh()
@@ -69,6 +67,14 @@ func (p *Component) RebuildIfChanged(model any, build func() fyne.CanvasObject) 
 	}
 
 	return true
+}
+
+// ConnectToParentScroll makes each control scroll into view when it gets the focus. A rebuild does that by itself; call it after a
+// component inside this one was rebuilt.
+func (p *Component) ConnectToParentScroll() {
+	if p.ParentScroll != nil {
+		connectControlsToScrollFunc(p.ParentScroll, func(interface{ SetParentScroll(*widget.Scroll) }) {}, p.container.Objects)
+	}
 }
 
 // DisplaySettings is the current language and text scale.
