@@ -87,7 +87,7 @@ func (w *Window) Restart(options ...Option) {
 	}
 
 	uitest.App(theme.Options{Mode: w.setup.Preferences.Mode}) // the Shell applies the other theme options
-	window := test.NewWindow(nil)
+	window := &dropWindow{Window: test.NewWindow(nil)}
 	window.SetPadded(false)
 	window.Resize(w.setup.Size)
 	restoreDesktop := osfile.ReplaceDesktop(w.Desktop)
