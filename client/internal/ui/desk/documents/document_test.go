@@ -1,138 +1,231 @@
-package documents
+package documents_test
 
 import (
+	"net/http"
 	"slices"
+	"strings"
 	"testing"
-	"testing/synctest"
-	"time"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/uitest"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
-func TestParsePageList(t *testing.T) {
-	for s, want := range map[string][]int{"": nil, " ": nil, "3": {3}, "1, 3-5": {1, 3, 4, 5}, "5;2 2": {2, 5}, "2–3": {2, 3}} {
-		if got, ok := parsePageList(s, 5); !ok || !slices.Equal(got, want) {
-			t.Errorf("%q: %v %t", s, got, ok)
-		}
-	}
-
-	for _, s := range []string{"0", "6", "4-2", "1-6", "x", "1-", "-3", "99999999999999999999"} {
-		if got, ok := parsePageList(s, 5); ok {
-			t.Errorf("%q: %v", s, got)
-		}
-	}
-}
-
-// The server rotates the pages. Undo restores the previous version.
-func TestRotatePages(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openDocument("i2", "b")
-		b.PressButton(i18n.T("desk.turn"))
-		b.TextFieldAt(0).SetText("99")
-		b.PressButton(i18n.T("desk.turn_do"))
-		if !b.ShowsText(i18n.T("desk.turn_pages_bad", 27)) {
-			t.Error("no error for a page out of range")
-		}
-
-		b.TextFieldAt(0).SetText("2-3")
-		uitest.TapText(b.Canvas, i18n.T("desk.turn_over"))
-		b.PressButton(i18n.T("desk.turn_do"))
-		b.Fake.PendingCallbacks[0](device.NewError("cannot_export_annotations"))
-		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("cannot_export_annotations")) {
-			t.Error("the refusal is not shown on the form")
-		}
-
-		b.PressButton(i18n.T("desk.turn_do"))
-		b.Fake.PendingCallbacks[1](nil)
-		b.Host.Back()
-		b.UI.meeting.Undo()
-		b.AssertCalls("rotate [2 3] of b of i2 by 180", "rotate [2 3] of b of i2 by 180", firstVersionOfB())
-	})
-}
-
-// The Word file from which a document was converted can be downloaded. An uploaded PDF has no separate original.
-func TestDownloadOriginalFile(t *testing.T) {
-	v := desktest.DraftMeetingView()
-	v.Items[1].Documents[0].FileName = "Tờ trình.docx"
-	suite.Run(t, v, func(b harness) {
-		saved := ""
-		b.Host.Save = func(name string, data []byte, onResult func(error)) {
-			saved = name + ": " + string(data)
-			onResult(nil)
-		}
-		b.Fake.UpdateItem("i2", func(item *agenda.ItemRow) {
-			for n := range item.Documents {
-				item.Documents[n].Hash = "h"
-			}
+func TestEveryEditOfADocumentCanBeUndone(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		title := func() string { return documentOf(r, apptest.BudgetItem, 0).Title }
+		apptest.ExpectUndoable(w, title, "Tờ trình 13", func() {
+			w.Tap(budget)
+			w.Tap(i18n.T("desk.row_actions"))
+			w.Tap(i18n.T("desk.rename"))
+			w.Fill(i18n.T("desk.document_title"), "Tờ trình 13")
+			w.Tap(i18n.T("common.done"))
 		})
 
-		b.Host.Refresh()
-		b.UI.openDocument("i2", "c")
-		if b.ShowsText(i18n.T("desk.original", "PDF")) {
-			t.Error("an original is offered for a PDF")
-		}
-
-		b.Host.Back()
-		b.UI.openDocument("i2", "b")
-		b.PressButton(i18n.T("desk.original", "DOCX"))
-		synctest.Wait()
-		if saved != "Tờ trình.docx: /v1/meetings/m/items/i2/documents/h/original" {
-			t.Errorf("saved %q", saved)
-		}
+		files := func() []string { return filesOf(r, apptest.BudgetItem) }
+		apptest.ExpectUndoable(w, files, []string{"d2.pdf", "d1.pdf"}, func() { w.TapInRowMenu(budget, i18n.T("common.down")) })
+		apptest.ExpectUndoable(w, files, []string{"d2.pdf"}, func() {
+			w.TapInRowMenu(budget, i18n.T("common.remove"))
+			w.Tap(i18n.T("common.remove"))
+		})
+		apptest.ExpectUndoable(w, files, []string{"d2.pdf"}, func() {
+			w.TapInRowMenu(budget, i18n.T("desk.move_document"))
+			w.Tap(digitalPlanItem)
+			expectFiles(r, digitalPlanID, "d1.pdf")
+		})
+		apptest.ExpectUndoable(w, files, []string{"d1.pdf", "d2.pdf", "a.pdf", "b.pdf"}, func() {
+			addFiles(w, budgetItem, pdfs("a.pdf", "b.pdf")...)
+		})
+		apptest.ExpectUndoable(w, files, []string{"a.pdf", "d2.pdf"}, func() {
+			w.Desktop.Choose(pdfs("a.pdf", "b.pdf")...)
+			w.Tap(budget)
+			w.Tap(i18n.T("desk.replace"))
+		})
 	})
 }
 
-func sampleSignatures() []protocol.Signature {
-	return []protocol.Signature{{
-		State:  protocol.SignatureIntact,
-		Name:   "Nguyễn Văn Minh",
-		Unit:   "Ủy ban nhân dân tỉnh",
-		Issuer: "CA phục vụ các cơ quan nhà nước G2",
-		At:     time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local),
-	}}
+func TestUndoCancelsAnUploadAndRedoStartsItAgain(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		r.Disconnect()
+		addFiles(w, budgetItem, pdfs("a.pdf", "b.pdf")...)
+		w.Desktop.Choose(pdfs("c.pdf")...)
+		w.TapInRowMenu(budget, i18n.T("desk.replace"))
+
+		w.Undo()
+		w.Undo()
+		r.Reconnect()
+		expectFiles(r, apptest.BudgetItem, "d1.pdf", "d2.pdf")
+
+		w.Redo()
+		w.Redo()
+		expectFiles(r, apptest.BudgetItem, "c.pdf", "d2.pdf", "a.pdf", "b.pdf")
+	})
 }
 
-func TestDocumentShowsSignatures(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.SignatureList = sampleSignatures()
-		b.UI.openDocument("i2", "b")
-		b.PressButton("Chữ ký số mang tên Nguyễn Văn Minh · 20/11/2026 09:30 · còn nguyên vẹn")
-		if !b.ShowsText(i18n.T("signed.says_whole")) || !b.ShowsText(i18n.T("signed.offline")) {
-			t.Error("the signature details are not shown")
+// Signed scans and notices can be added and removed later. The documents of the meeting itself cannot be changed.
+func TestAddDocumentsToClosedMeeting(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		const notice = "Thông báo kết luận"
+		r.OpenSitting()
+		r.Do(apptest.Chair, meeting.Close{})
+		w := openAgenda(r)
+		addFiles(w, reportItem, pdfs(notice+".pdf")...)
+		expectFiles(r, apptest.ReportItem, "d0.pdf", notice+".pdf")
+
+		for row, key := range map[string]string{reportItem: "common.edit", report: "common.remove", notice: "desk.replace"} {
+			if slices.Contains(w.RowMenu(row), i18n.T(key)) {
+				r.T.Errorf("%q offers %s", row, key)
+			}
 		}
 
-		b.Host.Back()
-		b.Host.Back()
-		b.Fake.SignatureList = nil
-		b.Fake.SignaturesErr = device.NewError("network")
-		b.Fake.SignatureCallCount = 0
-		b.UI.openDocument("i2", "b")
+		w.TapInRowMenu(notice, i18n.T("common.remove"))
+		w.Tap(i18n.T("common.remove"))
+		expectFiles(r, apptest.ReportItem, "d0.pdf")
+	})
+}
 
+func TestRotatePages(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		latest := func() string { return documentOf(r, apptest.BudgetItem, 0).LatestVersion().Hash }
+		original := latest()
+
+		w.TapInRowMenu(budget, i18n.T("desk.turn"))
+		w.Fill(i18n.T("desk.turn_pages"), "99")
+		w.Tap(i18n.T("desk.turn_do"))
+		w.ExpectText(i18n.T("desk.turn_pages_bad", 8))
+
+		w.Fill(i18n.T("desk.turn_pages"), "2-3")
+		w.Tap(i18n.T("desk.turn_over"))
+		r.Disconnect()
+		w.Tap(i18n.T("desk.turn_do"))
+		w.ExpectText(i18n.Refusal("network"))
+
+		r.Reconnect()
+		w.Tap(i18n.T("desk.turn_do"))
+		file := apptest.Fetch(r, apptest.Secretary, protocol.GetDocument.At(apptest.MeetingID, string(apptest.BudgetItem), latest()))
+		if !strings.HasSuffix(string(file.Data), "turned [2 3] 180") {
+			r.T.Errorf("the new version is %q", file.Data)
+		}
+
+		w.Undo()
+		apptest.ExpectEqual(r, "the file after undo", latest(), original)
+	})
+}
+
+func TestOnlyAConvertedDocumentHasAnOriginal(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.Stop()
+		r.WithConverter = true
+		r.Start()
+		draftMeeting(r)
+		original := apptest.File{Name: "Tờ trình.docx", Data: []byte("PK\x03\x04 Tờ trình")}
+		attach(r, original.Name, original.Data)
+
+		w := openAgenda(r)
+		if slices.Contains(w.RowMenu(report), i18n.T("desk.original", "PDF")) {
+			r.T.Error("an original is offered for a PDF")
+		}
+
+		w.TapInRowMenu(original.Name, i18n.T("desk.original", "DOCX"))
+		apptest.ExpectEqual(r, "the saved files", w.Desktop.TakeSaved(), []apptest.File{original})
+	})
+}
+
+func TestSignatureIsCalledValidOnlyIfItIsTrusted(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		file, authority, revocations := servertest.SignedPDF(r.T)
+		attach(r, "Đề án.pdf", file)
+
+		w := openAgenda(r)
+		w.ExpectText(i18n.T("desk.signature_whole"))
+		w.Tap("Đề án.pdf")
+		tapSignature(w)
+		w.ExpectText(i18n.T("signed.says_whole"), i18n.T("signed.offline"))
+
+		apptest.Fetch(r, apptest.Secretary, protocol.AddSignatureTrust.With(protocol.File{Data: authority}))
+		openAgenda(r).ExpectText(i18n.T("desk.signature_valid"))
+
+		apptest.Fetch(r, apptest.Secretary, protocol.AddSignatureTrust.With(protocol.File{Data: revocations}))
+		openAgenda(r).ExpectText(i18n.T("desk.signature_problem"))
+	})
+}
+
+func tapSignature(w *apptest.Window) {
+	w.T.Helper()
+	texts := w.Texts()
+	at := slices.IndexFunc(texts, func(s string) bool { return strings.Contains(s, servertest.SignerName) })
+	if at < 0 {
+		w.T.Fatalf("the signer is not among %q", texts)
+	}
+	w.Tap(texts[at])
+}
+
+func TestFailedLookupOfSignaturesIsNotRepeatedAtEachRedraw(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		r.Intercept(protocol.GetDocumentInfo, apptest.Reply(http.StatusInternalServerError, protocol.Problem{Code: "internal"}))
+		w := openAgenda(r)
+
+		r.TakeRequests()
 		for range 3 {
-			b.Host.Refresh()
+			w.Shell.Redraw()
+			r.Wait(0)
 		}
-
-		if b.Fake.SignatureCallCount != 1 {
-			t.Errorf("a failed lookup was made %d times, want 1", b.Fake.SignatureCallCount)
-		}
+		apptest.ExpectEqual(r, "the requests", r.TakeRequests(), nil)
 	})
 }
 
-func TestReplaceDocumentPicksOneFile(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.options.FilePicker.Chooser = desktest.FakeFileDialogWithBrowser{}
-		b.UI.openDocument("i2", "b")
-		b.PressButton(i18n.T("desk.replace"))
-		synctest.Wait()
-		b.PressCell("Giấy mời.pdf", 0)
-		b.AssertCalls("replace b of i2 by Giấy mời.pdf")
-		if b.Host.Stack.Depth() != 1 {
-			t.Errorf("%d pages are left", b.Host.Stack.Depth())
+func TestDetailsShowRecognitionProgress(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		attach(r, "Bản quét.pdf", servertest.PDF(servertest.TitlePrefixNoText, 2))
+		expectDetails := func(text string) {
+			r.T.Helper()
+			w := openAgenda(r)
+			w.Tap("Bản quét.pdf")
+			w.ExpectText(text)
 		}
+		expectDetails(i18n.N("desk.scans_unread", 2))
+
+		// The recognizer of the test server takes no time.
+		halfway := protocol.Recognition{Pending: []int{2}, Recognized: 1, Running: true}
+		r.Intercept(protocol.GetRecognition, apptest.Reply(http.StatusOK, halfway))
+		expectDetails(i18n.T("desk.recognizing", 1, 2))
+		r.Intercept(protocol.GetRecognition, nil)
+
+		r.Stop()
+		r.WithOCR = true
+		r.Start()
+		expectDetails(i18n.T("desk.recognized"))
+	})
+}
+
+// attachAnnex adds a document whose first page has the heading "Phụ lục 1".
+func attachAnnex(r *apptest.Room, title string) {
+	r.T.Helper()
+	command := r.NewDocument(digitalPlanID, "pl", "Phụ lục", 1)
+	command.Title = title
+	r.Do(apptest.Secretary, command)
+}
+
+func TestNameIsProposedOnlyForADocumentNamedAfterItsFile(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		attachAnnex(r, "Danh mục công trình")
+		attach(r, "Khác.pdf", servertest.PDF("Không có tiêu đề", 1))
+		w := openAgenda(r)
+		w.Tap(digitalPlanItem)
+		w.ExpectNoText(i18n.T("desk.proposed_name"))
+
+		r.Do(apptest.Secretary, meeting.RetitleDocument{Item: digitalPlanID, Document: "pl", Title: "pl"})
+		w.ExpectText(i18n.T("desk.proposed_instead", "pl"))
+		w.Tap(i18n.T("desk.proposed_accept"))
+
+		document := documentOf(r, digitalPlanID, 0)
+		apptest.ExpectEqual(r, "the title", document.Title, "Phụ lục 1")
+		apptest.ExpectEqual(r, "the kind", document.Kind, "Phụ lục")
 	})
 }

@@ -1,48 +1,46 @@
-package documents
+package documents_test
 
 import (
-	"slices"
 	"testing"
 
-	"phonghop/client/internal/feature/office/library/librarytest"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/feature/office/library"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/uitest"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/shared/domain/meeting"
 )
 
-func fakeWithLibrary() *desktest.Fake {
-	f := desktest.FakeFactoryForView(viewWithFileNameAsTitle)()
-	f.Library = librarytest.Sample()
-	return f
+// fillLibrary puts two documents into a folder that only the Secretary may read.
+func fillLibrary(r *apptest.Room) {
+	r.T.Helper()
+	shelves := r.Device(apptest.Secretary).Library
+	shelves.Open()
+	r.Wait(apptest.ActionTime)
+
+	audience := library.Audience{Restricted: true, People: []meeting.PersonID{apptest.Secretary}}
+	folder, err := shelves.AddFolder(meeting.SharedShelfID, "", "Hồ sơ nội bộ", audience)
+	r.Must(err)
+	r.Wait(apptest.ActionTime)
+
+	r.DoIn(meeting.SharedShelfID, apptest.Secretary,
+		r.NewDocument(folder, "plan", "Quy hoạch khu đô thị ven sông", 2),
+		r.NewDocument(folder, "rules", "Quy chế làm việc", 2),
+	)
 }
 
 func TestAttachFromLibraryAsksBeforeWideningAccess(t *testing.T) {
-	f := fakeWithLibrary()
-	f.Library.Exposes.Widens = true
-	suite.RunWithFake(t, f, desktest.PortraitWindowSize, func(b harness) {
-		b.PressButton(i18n.T("library.attach"))
-		b.UI.attachFromLibrary(b.UI.libraryChoices("quy hoach")[0], "i1")
-		if len(f.Library.Actions) > 0 {
-			t.Errorf("copied without confirmation: %q", f.Library.Actions)
-		}
-		b.PressButton(i18n.T("library.add_anyway"))
-		if !slices.Equal(f.Library.Actions, []string{"copy plan to i1"}) {
-			t.Errorf("got %q", f.Library.Actions)
-		}
-	})
-}
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		fillLibrary(r)
+		w := openAgenda(r)
+		w.TapInRowMenu(digitalPlanItem, i18n.T("library.attach"))
 
-func TestLibraryPickerScreenshot(t *testing.T) {
-	uitest.RequireScreenshots(t)
-	suite.TakeScreenshot(
-		t,
-		"library-picker",
-		fakeWithLibrary,
-		desktest.PortraitWindowSize,
-		i18n.Vietnamese,
-		desktest.LightTheme,
-		func(b harness) {
-			b.UI.openLibraryPicker(b.UI.meeting.View.Items[0])
-		},
-	)
+		w.Act(func() { apptest.FindAll[*input.TextField](w)[0].SetText("quy hoach") })
+		w.ExpectNoText("Quy chế làm việc")
+		w.Tap("Quy hoạch khu đô thị ven sông")
+		expectFiles(r, digitalPlanID)
+
+		w.Tap(i18n.T("library.add_anyway"))
+		expectFiles(r, digitalPlanID, "plan.pdf")
+	})
 }

@@ -1,153 +1,209 @@
-package documents
+package documents_test
 
 import (
-	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"slices"
 	"testing"
 
-	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )
 
-// One progress row covers all files that are uploaded together, and stays until no uploads remain.
+var brokenFile = apptest.File{Name: "Hỏng.pdf", Data: []byte("%PDF-test no pages")}
+
+// unplug makes files unreadable, as if their USB stick was removed, until plugIn is called.
+func unplug(r *apptest.Room, paths ...string) (plugIn func()) {
+	r.T.Helper()
+	for _, path := range paths {
+		r.Must(os.Rename(path, path+".away"))
+	}
+
+	return func() {
+		for _, path := range paths {
+			r.Must(os.Rename(path+".away", path))
+		}
+	}
+}
+
+// totalRow returns the row for all uploads, which is among the notices and so drawn last.
+func totalRow(w *apptest.Window) *widget.ProgressRow {
+	rows := apptest.FindAll[*widget.ProgressRow](w)
+	return rows[len(rows)-1]
+}
+
+func TestOnlyAnUploadThatMaySucceedCanBeRetried(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		addFiles(w, digitalPlanItem, brokenFile)
+		w.ExpectText(i18n.Refusal("pdf_broken"))
+		w.ExpectNoText(i18n.T("common.retry"), i18n.N("desk.did_documents", 1))
+		w.Tap(i18n.T("desk.dismiss_file"))
+		w.ExpectNoText(brokenFile.Name)
+
+		r.Disconnect()
+		plugIn := unplug(r, addFiles(w, digitalPlanItem, pdfs("Đề án.pdf")...)...)
+		r.Reconnect()
+		w.ExpectText(i18n.T("desk.upload_failed"))
+
+		plugIn()
+		w.Tap(i18n.T("common.retry"))
+		expectFiles(r, digitalPlanID, "Đề án.pdf")
+	})
+}
+
+// Rebuilding the row would lose a press on its button.
+func TestUploadProgressReusesRow(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		r.Intercept(protocol.Upload, func(_ http.ResponseWriter, request *http.Request) { // a slow conversion
+			_, _ = io.Copy(io.Discard, request.Body)
+			<-request.Context().Done()
+		})
+
+		r.Disconnect()
+		addFiles(w, digitalPlanItem, pdfs("Đề án.pdf")...)
+		w.ExpectText(i18n.T("desk.upload_waits"))
+		before := totalRow(w)
+
+		r.Reconnect()
+		w.ExpectText(i18n.T("desk.reading_file"))
+		if totalRow(w) != before {
+			r.T.Error("the row was rebuilt")
+		}
+
+		w.Tap(i18n.T("common.cancel"))
+		w.ExpectNoText("Đề án.pdf")
+	})
+}
+
+func TestAddedNoticeWaitsForSlowUploads(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		added := i18n.N("desk.did_documents", 2)
+		r.Disconnect()
+		addFiles(w, digitalPlanItem, pdfs("a.pdf", "b.pdf")...)
+		r.Wait(3 * pane.NoticeDuration)
+		w.ExpectText(i18n.T("desk.adding_documents"))
+		w.ExpectNoText(added, i18n.T("desk.all_title")) // two files need no total
+
+		r.Reconnect()
+		w.ExpectText(added)
+	})
+}
+
+// One row covers all files that are uploaded together, and stays until no uploads remain.
 func TestCombinedUploadProgress(t *testing.T) {
-	v := desktest.EmptyMeetingView()
-	suite.Run(t, v, func(b harness) {
-		show := func(uploads ...desk.Upload) {
-			b.Fake.View.Uploads = uploads
-			b.Host.Refresh()
-		}
-		up := func(n int, stage desk.UploadStage, code string) desk.Upload {
-			return desk.Upload{ID: fmt.Sprint(n), Item: "i1", Name: "x.pdf", TotalBytes: 100, Stage: stage, ErrorCode: code}
-		}
-		wait := desk.UploadWaiting
-		fail := desk.UploadFailed
-		show(up(1, wait, ""), up(2, wait, ""))
-		if b.ShowsText(i18n.T("desk.all_files", 0, 2)) {
-			t.Error("the total row is shown for two files")
-		}
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		r.Disconnect()
+		paths := addFiles(w, digitalPlanItem, append(pdfs("a.pdf", "b.pdf", "c.pdf"), brokenFile)...)
+		w.ExpectText(i18n.T("desk.all_files", 0, 4))
 
-		show(up(1, wait, ""), up(2, wait, ""), up(3, wait, ""), up(4, wait, ""))
-		show(up(2, wait, ""), up(3, fail, "network"), up(4, wait, ""))
-		if !b.ShowsText(i18n.T("desk.all_files", 1, 4)) {
-			t.Error("the total row does not show 1 of 4")
-		}
+		plugIn := unplug(r, paths[1], paths[2])
+		r.Reconnect()
+		w.ExpectText(i18n.T("desk.all_files_failed", 1, 4, 3))
 
-		b.UI.uploads.totalProgressRow.OnCancel()
-		b.PressButton(i18n.T("desk.cancel_all"))
-		b.AssertCalls("cancel 2", "cancel 4")
-		show(up(3, fail, "network"))
-		if b.ShowsText(i18n.T("desk.all_files_failed", 1, 2, 1)) {
-			t.Error("the total row is shown for a batch of two")
-		}
+		plugIn()
+		r.Disconnect()
+		w.Act(totalRow(w).OnRetry)
+		w.ExpectText(i18n.T("desk.all_files", 1, 4), i18n.Refusal("pdf_broken"))
 
-		show()
-		show(up(5, fail, "network"), up(6, fail, "pdf_encrypted"), up(7, fail, "network"), up(8, fail, "network"))
-		if !b.ShowsText(i18n.T("desk.all_files_failed", 0, 4, 4)) {
-			t.Error("the total row does not count the failures")
-		}
+		w.Act(totalRow(w).OnCancel)
+		w.Tap(i18n.T("desk.cancel_all"))
+		w.ExpectText(brokenFile.Name)
+		w.ExpectNoText("b.pdf", "c.pdf", i18n.T("desk.all_title"))
 
-		b.Fake.RecordedCalls = nil
-		b.UI.uploads.totalProgressRow.OnRetry()
-		b.AssertCalls("retry 5", "retry 7", "retry 8") // errors in the file itself are not retried
+		r.Reconnect()
+		expectFiles(r, digitalPlanID, "a.pdf")
 	})
 }
 
-// An upload that completes with a warning about missing glyphs shows the warning until the user dismisses it. The
-// upload is no longer treated as in progress.
-func TestMissingGlyphsWarning(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.options.OnSelectItem("i2")
-		b.Fake.View.Uploads = []desk.Upload{
-			{ID: "1", Item: "i2", Name: "x.pdf", TotalBytes: 100, SentBytes: 100, Stage: desk.UploadDone, MissingGlyphs: true},
-		}
-		b.Host.Refresh()
-		if !b.ShowsText(i18n.T("desk.lacks_letters")) {
-			t.Error("the warning is not shown")
-		}
-		if b.UI.uploads.showsTotalProgress() || len(b.UI.uploads.fileSizesByUploadID) != 0 {
-			t.Error("the finished upload counts as active")
-		}
+func TestManyUploadsOfAnItemAreListedInPartWithTheFailedOnes(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		r.Disconnect()
+		paths := addFiles(w, restrictedItem, slices.Concat(numberedPDFs("a%d.pdf", 5), []apptest.File{brokenFile})...)
+		plugIn := unplug(r, paths[:5]...)
+		r.Reconnect()
 
-		b.Fake.View.Uploads[0].MissingGlyphs = false
-		b.Fake.View.Uploads[0].Pages = 12
-		b.Fake.View.Uploads[0].SubstitutedFonts = []string{"Tahoma", ".VnAristote"}
-		b.Host.Refresh()
-		if !b.ShowsText(i18n.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote")) {
-			t.Error("the warning about replaced fonts is not shown")
-		}
+		plugIn()
+		r.Disconnect()
+		w.Act(totalRow(w).OnRetry) // the failed file now follows waiting ones
+		addFiles(w, restrictedItem, numberedPDFs("b%d.pdf", 30)...)
 
-		b.PressButton(i18n.T("common.close"))
-		b.AssertCalls("cancel 1")
-	})
-}
-
-func TestSecrecyStampInAnotherItemIsAnnouncedOnce(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.View.Uploads = []desk.Upload{{ID: "1", Item: "i2", Name: "x.pdf", Stage: desk.UploadDone, SecrecyStamp: "mat"}}
-		b.Host.Refresh()
-		if !b.ShowsText(i18n.T("handling.stamp")) {
-			t.Fatal("the warning is not shown")
-		}
-		b.PressButton(i18n.T("common.close"))
-		b.Host.Refresh()
-		if b.ShowsText(i18n.T("handling.stamp")) {
-			t.Error("the warning is shown again")
+		apptest.ExpectEqual(r, "the rows, with the total", len(apptest.FindAll[*widget.ProgressRow](w)), 21)
+		w.ExpectText(i18n.T("desk.more_files", "16"))
+		texts := w.Texts()
+		if failed := slices.Index(texts, brokenFile.Name); failed < 0 || failed > slices.Index(texts, "a1.pdf") {
+			r.T.Errorf("the failed upload is not listed first: %q", texts)
 		}
 	})
 }
 
-func showConversionWarnings(b harness) {
-	b.UI.options.OnSelectItem("i2")
-	b.Fake.View.Uploads = []desk.Upload{{
-		ID:                  "1",
-		Item:                "i2",
+func TestWarningOfMissingGlyphsStaysUntilClosed(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		w.Tap(digitalPlanItem)
+		w.Drop(apptest.File{Name: "Đề án.pdf", Data: servertest.PDF(servertest.TitlePrefixMissingGlyphs, 1)})
+		r.Wait(2 * pane.NoticeDuration)
+		w.ExpectText(i18n.T("desk.lacks_letters"))
+		w.ExpectNoText(i18n.T("desk.adding_documents"), i18n.N("desk.lacking_uploads", 1))
+
+		w.Tap(i18n.T("common.close"))
+		w.ExpectNoText(i18n.T("desk.lacks_letters"))
+		expectFiles(r, digitalPlanID, "Đề án.pdf")
+	})
+}
+
+// uploadWithConversionWarnings adds a workbook to the fourth item, and answers as a server with LibreOffice may.
+func uploadWithConversionWarnings(w *apptest.Window) {
+	w.T.Helper()
+	data := servertest.PDF("Dự toán", 12)
+	w.Intercept(protocol.Upload, apptest.Reply(http.StatusOK, protocol.UploadResponse{
+		Hash:                w.Upload(apptest.Secretary, "Dự toán.pdf", data),
 		Name:                "Dự toán.xls",
-		Stage:               desk.UploadDone,
+		Pages:               12,
+		Bytes:               int64(len(data)),
+		SubstitutedFonts:    []string{"Tahoma", ".VnAristote"},
 		LegacyTextConverted: true,
 		MissingTextCount:    9,
 		MissingText: []protocol.MissingText{
 			{Place: "cell", Ref: "Thu!L4", Words: "999.888"},
 			{Place: "paragraph", Start: "Điều 2. Xã không thu", Words: "không"},
 		},
-	}}
+	}))
 
-	b.Host.Refresh()
+	w.Tap(digitalPlanItem)
+	w.Drop(apptest.File{Name: "Dự toán.xls", Data: data})
 }
 
 func TestConversionWarningsNameThePlaces(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		showConversionWarnings(b)
-		want := i18n.T("desk.missing_text") + "\n• " + i18n.T("desk.missing_text_in_cell", "Thu!L4", "999.888") +
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		w := r.OpenDesk(agendascreen.TabAgenda)
+		uploadWithConversionWarnings(w)
+
+		missing := i18n.T("desk.missing_text") +
+			"\n• " + i18n.T("desk.missing_text_in_cell", "Thu!L4", "999.888") +
 			"\n• " + i18n.T("desk.missing_text_in_paragraph", "Điều 2. Xã không thu", "không") +
-			"\n• " + i18n.T("desk.missing_text_more", "7") + "\n" + i18n.T("desk.legacy_text_converted")
-		if !b.ShowsText(want) {
-			t.Errorf("not shown: %s", want)
-		}
+			"\n• " + i18n.T("desk.missing_text_more", "7")
+		w.ExpectText(missing, i18n.T("desk.legacy_text_converted"), i18n.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote"))
+		w.ExpectSnapshot("conversion-warnings")
 	})
 }
 
-// If an agenda item has many uploads, only a limited number of them are listed. Failed uploads come first.
-func TestManyUploads(t *testing.T) {
-	v := desktest.DraftMeetingView()
-	v.Uploads = nil
-	for n := range 500 {
-		v.Uploads = append(v.Uploads, desk.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), TotalBytes: 100})
-	}
+func TestSecrecyStampInAnotherItemIsAnnouncedOnce(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		r.Disconnect()
+		w.Tap(digitalPlanItem)
+		w.Drop(apptest.File{Name: "Đề án.pdf", Data: servertest.PDF(servertest.TitleSecretStamp, 1)})
+		w.Tap(reportItem)
 
-	v.Uploads[400].Stage = desk.UploadFailed
-	v.Uploads[400].ErrorCode = "network"
-	suite.Run(t, v, func(b harness) {
-		if n := len(desktest.FindAll[*widget.ProgressRow](b.Canvas)); n != maxUploadRows+1 {
-			t.Errorf("%d rows are rendered", n)
-		}
-		if _, ok := b.UI.uploads.rowsByID["400"]; !ok {
-			t.Error("the failed upload is not shown")
-		}
-		if !b.ShowsText(i18n.T("desk.more_files", "480")) {
-			t.Error("the number of omitted uploads is not shown")
-		}
+		r.Reconnect()
+		w.ExpectText(i18n.T("handling.stamp"))
+		w.Tap(i18n.T("common.close"))
+		w.Tap(budgetItem)
+		w.ExpectNoText(i18n.T("handling.stamp"))
 	})
 }

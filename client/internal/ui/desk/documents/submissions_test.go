@@ -1,62 +1,97 @@
-package documents
+package documents_test
 
 import (
 	"testing"
 	"time"
 
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 )
 
-func TestSubmissionActions(t *testing.T) {
-	suite.Run(t, desktest.ViewWithDocumentSubmissions(), func(b harness) {
-		b.UI.options.OnSelectItem("i4")
-		b.PressButton(i18n.T("approving.remind"))
-		b.UI.options.OnSelectItem("i2")
-		b.PressButton(i18n.T("approving.accept"))
-		var opened session.DocumentRef
-		b.UI.options.OnOpenFile = func(_ string, file session.DocumentRef) { opened = file }
-		b.PressButton(i18n.T("approving.look"))
-		if opened.Item != "i2" || opened.Hash != "h" {
-			t.Errorf("opened %+v", opened)
+// askMember asks the Member for the documents of the fourth item, by a day that has passed.
+var askMember = meeting.RequestSubmission{Item: digitalPlanID, From: apptest.Member, Due: "2026-11-18"}
+
+func submit(r *apptest.Room, id secretariat.SubmissionID, name string) {
+	r.T.Helper()
+	hash := r.Upload(apptest.Member, name, servertest.PDF(name, 3))
+	r.Do(apptest.Member, meeting.Submit{Item: digitalPlanID, Submission: id, Hash: hash, Name: name})
+}
+
+func TestSubmissionIsReadReturnedAndAccepted(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		r.Do(apptest.Secretary, askMember)
+		submit(r, "first", "Tờ trình 11.pdf")
+		w.Tap(apptest.NextStep(i18n.T("chair.read")))
+		w.Tap(i18n.T("approving.look"))
+		apptest.ExpectEqual(r, "the title of the reader", w.Shell.TopView().Title(), "Tờ trình 11.pdf")
+		w.Back()
+
+		w.Tap(i18n.T("approving.return"))
+		w.Fill(i18n.T("approving.word"), "Thiếu phụ lục 2")
+		w.Tap(i18n.T("approving.return"))
+		apptest.ExpectEqual(r, "the reason", r.State().Secretariat[digitalPlanID].Submissions[0].ReturnReason, "Thiếu phụ lục 2")
+
+		submit(r, "second", "Tờ trình 12.TTr-STC.pdf")
+		w.Tap(i18n.T("approving.accept"))
+		document := documentOf(r, digitalPlanID, 0)
+		apptest.ExpectEqual(r, "the title", document.Title, "Tờ trình 12.TTr-STC")
+		apptest.ExpectEqual(r, "the kind", document.Kind, "Tờ trình")
+	})
+}
+
+func TestRequestProposesThePresenterOrThePersonWhoWasAsked(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		expectRequest := func(item meeting.ItemID, from meeting.PersonID, due string) {
+			r.T.Helper()
+			request := r.State().Secretariat[item].SubmissionRequest
+			apptest.ExpectEqual(r, "the person", request.From, from)
+			apptest.ExpectEqual(r, "the day", request.Due, due)
 		}
 
-		b.PressButton(i18n.T("approving.return"))
-		b.TextFieldAt(0).SetText("Thiếu phụ lục 2")
-		b.PressButton(i18n.T("approving.return"))
-		b.PressButton(i18n.T("approving.ask")) // defaults to the same person and date
-		b.PressButton(i18n.T("common.done"))
-		b.UI.options.OnSelectItem("i5") // the item has no presenter, so a person must be chosen
-		b.PressButton(i18n.T("approving.ask"))
-		b.OpenDropDown(i18n.T("approving.who"))
-		b.PickOption("Trần Anh Tuấn")
-		b.PressButton(i18n.T("common.done"))
+		w.TapInRowMenu(budgetItem, i18n.T("approving.ask"))
+		w.Tap(i18n.T("common.done"))
+		expectRequest(apptest.BudgetItem, apptest.Reporter, "2026-11-23")
 
-		b.AssertCalls(
-			meeting.RemindSubmitter{Item: "i4"},
-			"accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình",
-			meeting.ReturnSubmission{Item: "i2", Submission: "h1", Text: "Thiếu phụ lục 2"},
-			meeting.RequestSubmission{Item: "i2", From: "ha", Due: "2026-11-18"},
-			meeting.RequestSubmission{Item: "i5", From: "tuan", Due: "2026-11-18"},
-		)
+		w.Tap(digitalPlanItem) // it has no presenter
+		w.Tap(i18n.T("approving.ask"))
+		w.Choose(i18n.T("approving.who"), "Phạm Văn Bình")
+		w.Fill(i18n.T("approving.due"), "18/11/2026")
+		w.Tap(i18n.T("common.done"))
+		expectRequest(digitalPlanID, apptest.Member, "2026-11-18")
+		w.ExpectText(i18n.T("desk.overdue_short"))
+
+		w.TapInRowMenu(digitalPlanItem, i18n.T("approving.ask"))
+		w.Tap(i18n.T("common.done"))
+		expectRequest(digitalPlanID, apptest.Member, "2026-11-18")
 	})
 }
 
 func TestEarlierReminderDoesNotConfirmANewOne(t *testing.T) {
-	for age, want := range map[time.Duration]bool{0: true, time.Hour: false} {
-		v := desktest.ViewWithDocumentSubmissions()
-		for i := range v.Submissions {
-			v.Submissions[i].RemindedAt = v.Now.Add(-age)
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		r.Do(apptest.Secretary, askMember, meeting.RemindSubmitter{Item: digitalPlanID})
+		r.AdvanceClock(time.Hour)
+		reminded := i18n.T("approving.remind_done", "Phạm Văn Bình")
+
+		w := openAgenda(r)
+		w.Tap(digitalPlanItem)
+		r.Stall()
+		w.Tap(i18n.T("approving.remind"))
+		submit(r, "first", "Tờ trình.pdf") // so the server sends no reminder
+		r.Reconnect()
+		w.ExpectNoText(reminded)
+
+		r.Do(apptest.Member, meeting.WithdrawSubmission{Item: digitalPlanID, Submission: "first"})
+		for range 2 { // the server does not repeat a recent reminder
+			w.Tap(i18n.T("approving.remind"))
+			w.ExpectText(reminded)
 		}
 
-		suite.Run(t, v, func(b harness) {
-			b.UI.options.OnSelectItem("i4")
-			b.PressButton(i18n.T("approving.remind"))
-			if got := b.UI.meeting.History.FooterMessage; (got != "") != want {
-				t.Errorf("the last reminder is %v old, and the footer says %q", age, got)
-			}
-		})
-	}
+		if at := r.State().Secretariat[digitalPlanID].SubmissionRequest.RemindedAt; at.Before(apptest.StartTime.Add(time.Hour)) {
+			r.T.Errorf("the last reminder is of %v", at)
+		}
+	})
 }
