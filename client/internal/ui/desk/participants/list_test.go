@@ -1,186 +1,214 @@
-package participants
+package participants_test
 
 import (
-	"slices"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
-func TestParticipants(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openList()
-		b.TickRows("Phạm Thị Ngọc Ánh", "Đỗ Văn Hưng")
-		b.PressButton(i18n.T("desk.other_role"))
-		b.PickOption(i18n.T("role.item_guest"))
-		b.TapCard("Trần Anh Tuấn")
-		b.TapIconButton(i18n.T("role.chair"))
-		b.PressButton(i18n.T("common.done"))
-		b.TapCard("Nguyễn Quốc Bảo")
-		b.TapIconButton(i18n.T("role.guest"))
-		b.OpenDropDown(i18n.T("desk.stand_in"))
-		b.PickOption("Trần Anh Tuấn")
-		b.PressButton(i18n.T("common.done"))
-		b.TapCard("Nguyễn Quốc Bảo")
-		b.PressButton(i18n.T("desk.remove_participant"))
-		b.PressButton(i18n.T("common.remove"))
-		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Roles: []meeting.Role{meeting.Guest}}},
-			meeting.SetParticipant{Participant: meeting.Participant{Person: "hung", Roles: []meeting.Role{meeting.Guest}}},
-			meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair}, Member: true}},
-			meeting.SetParticipant{Participant: meeting.Participant{Person: "bao", StandInFor: "tuan"}},
-			meeting.RemoveParticipant{Person: "bao"})
-	})
-}
+func TestAddChangeAndRemoveParticipants(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		w.ExpectSnapshot("people")
+		w.TickRows(anhName, hungName)
+		w.Tap(i18n.T("desk.other_role"))
+		w.Tap(i18n.T("role.item_guest"))
+		expectRoles(r, "anh", "guest")
+		expectRoles(r, "hung", "guest")
 
-func TestDeputyIsNotOfferedToAStandIn(t *testing.T) {
-	view := desktest.DraftMeetingView()
-	view.People[1].MustAttendInPerson = true
-	suite.Run(t, view, func(b harness) {
-		standIn := b.UI.newStandInDropDown(view.People[4])
-		for _, p := range view.People[:2] {
-			standIn.Select(p.Person)
-			if offered := standIn.Field.Selected() >= 0; offered == p.MustAttendInPerson {
-				t.Errorf("%s must attend in person: %v, and is offered: %v", p.Name, p.MustAttendInPerson, offered)
-			}
-		}
-	})
-}
+		w.Tap(viceChairName)
+		toggle(w, i18n.T("role.chair"))
+		w.Tap(i18n.T("common.done"))
+		expectRoles(r, apptest.ViceChair, "chair", "member")
 
-func TestFocusSurvivesRemoteChanges(t *testing.T) {
-	uitest.RequireDesktop(t)
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openList()
-		people, id := b.FindRow("Lê Thu Hà")
-		b.Canvas.Focus(people)
-		people.SetCursor(id)
+		w.Tap(hungName)
+		toggle(w, i18n.T("role.guest"))
+		w.Choose(i18n.T("desk.stand_in"), memberName)
+		w.Tap(i18n.T("common.done"))
+		expectRoles(r, "hung", "for member")
 
-		assertCursorOn := func(want string) {
-			t.Helper()
-			b.PressKeys(fyne.KeySpace)
-			if got := people.Selection(); !slices.Equal(got, []string{want}) {
-				t.Errorf("the cursor is on %q, want %s", got, want)
-			}
-			b.PressKeys(fyne.KeySpace)
-		}
-
-		b.Fake.View.People = append(b.Fake.View.People[:0:0], b.Fake.View.People[1:]...)
-		b.Host.Refresh()
-		assertCursorOn("ha")
-		b.Fake.View.People = append(b.Fake.View.People[:1:1], b.Fake.View.People[2:]...)
-		b.Host.Refresh()
-		assertCursorOn("lan") // the row that took her position
+		w.Tap(hungName)
+		w.Tap(i18n.T("desk.remove_participant"))
+		w.Tap(i18n.T("common.remove"))
+		expectAbsent(r, "hung")
 	})
 }
 
 func TestChangeRolesInTable(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openList()
-		b.PressCell("Nguyễn Quốc Bảo", 2)
-		b.PickOption(i18n.T("role.whole_meeting_guest"))
-		if p := b.Fake.View.People[4]; !p.WholeMeetingGuest || len(p.Roles) > 0 {
-			t.Errorf("the guest is %+v", p)
-		}
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		w.PressCell(guestName, roleColumn)
+		w.Tap(i18n.T("role.whole_meeting_guest"))
+		expectRoles(r, apptest.Guest, "whole meeting")
 
-		b.Fake.RecordedCalls = nil
-		b.TickRows("Trần Anh Tuấn", "Lê Thu Hà", "Đỗ Thị Lan", "Màn hình Phòng họp A") // the secretary and the display keep their roles
-		b.PressButton(i18n.T("desk.change_role"))
-		b.PickOption(i18n.T("role.delegate"))
-		b.PressButton(i18n.T("common.undo"))
-		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan"}},
-			meeting.SetParticipant{Participant: meeting.Participant{Person: "ha"}},
-			meeting.SetParticipant{Participant: meeting.Participant{Person: "ha", Member: true}},
-			meeting.SetParticipant{Participant: meeting.Participant{Person: "tuan", Member: true}})
-	})
-}
+		w.TickRows(reporterName, memberName, secretaryName, projectorName)
+		w.Tap(i18n.T("desk.change_role"))
+		w.Tap(i18n.T("role.delegate"))
+		expectRoles(r, apptest.Reporter)
+		expectRoles(r, apptest.Member)
+		expectRoles(r, apptest.Secretary, "secretary")
+		expectRoles(r, apptest.Projector, "projector")
 
-func TestRemoveSeveralParticipants(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openList()
-		b.TickRows("Trần Anh Tuấn", "Lê Thu Hà")
-		b.PressMenuItem("desk.row_actions", i18n.T("common.remove"))
-		b.AssertCalls()
-		b.PressButton(i18n.T("common.remove"))
-		b.AssertCalls(meeting.RemoveParticipant{Person: "tuan"}, meeting.RemoveParticipant{Person: "ha"})
-	})
-}
-
-// On a phone, the roster has a page of its own. A search does not lose the people who are already ticked.
-func TestAddChairmanOnPhone(t *testing.T) {
-	f := desktest.NewFake(desktest.EmptyMeetingView())
-	f.View.NonParticipants[0].Position = "Chủ tịch UBND xã" // the title decides nothing
-	f.Roster.Org.Bodies = map[org.BodyID]org.Body{
-		"b": {ID: "b", IssuesForOtherMeetings: true, Members: []org.Membership{{Person: "hung", Role: org.Chairman}}}}
-
-	suite.RunWithFake(t, f, desktest.PhoneWindowSize, func(b harness) {
-		b.UI.openList()
-		b.PressButton(i18n.T("desk.add_person"))
-		b.TapCard("Phạm Thị Ngọc Ánh")
-		b.TextFieldAt(0).SetText("hung")
-		b.TextFieldAt(0).OnSubmitted("hung")
-		b.PressButton(i18n.T("role.member"))
-		b.AssertCalls(meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Member: true}},
-			meeting.SetParticipant{
-				Participant: meeting.Participant{Person: "hung", Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true},
-			})
-		if b.Host.Stack.Depth() != 1 {
-			t.Error("the roster is still open")
-		}
-	})
-}
-
-func TestChairmanIsChosenInAnOfficeWithoutBodies(t *testing.T) {
-	suite.RunWithFake(t, desktest.NewFake(desktest.EmptyMeetingView()), desktest.WideWindowSize, func(b harness) {
-		b.UI.openList()
-		b.TapCard("Phạm Thị Ngọc Ánh")
-		b.PressButton(i18n.T("desk.members_with_chairman", "Phạm Thị Ngọc Ánh"))
-		b.AssertCalls(meeting.SetParticipant{
-			Participant: meeting.Participant{Person: "anh", Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true},
-		})
-	})
-}
-
-func TestSavedGroups(t *testing.T) {
-	f := desktest.FakeWithDraftMeeting()
-	f.SavedGroups = []admin.Group{
-		{ID: "g", Name: "Ủy ban", Participants: []meeting.Participant{{Person: "tuan"}, {Person: "anh", Member: true}}},
-	}
-
-	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
-		b.UI.openList()
-		b.PressButton(i18n.T("groups.add"))
-		b.PickOption("Ủy ban") // a participant keeps the role that they have
-		b.PressButton(i18n.T("groups.add"))
-		b.PickOption(i18n.T("groups.delete"))
-		b.PickOption("Ủy ban")
-		b.PressButton(i18n.T("common.delete"))
-		b.TickRows("Nguyễn Văn Minh", "Lê Thu Hà")
-		b.PressMenuItem("desk.row_actions", i18n.T("groups.save"))
-		b.TextFieldAt(0).SetText("Thường trực")
-		b.PressButton(i18n.T("common.save"))
-		b.AssertCalls(
-			meeting.SetParticipant{Participant: meeting.Participant{Person: "anh", Member: true}},
-			"DELETE /v1/groups/g",
-			"save group Thường trực: [minh ha]",
-		)
+		w.Undo()
+		expectRoles(r, apptest.Reporter, "member")
+		expectRoles(r, apptest.Member, "member")
 	})
 }
 
 func TestMemberOfABodyWhoBecomesSecretaryStillVotes(t *testing.T) {
-	v := desktest.DraftMeetingView()
-	v.Form.Body = "committee"
-	suite.Run(t, v, func(b harness) {
-		b.UI.openList()
-		b.PressCell("Trần Anh Tuấn", 2)
-		b.PickOption(i18n.T("role.secretary"))
-		b.AssertCalls(meeting.SetParticipant{
-			Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Secretary}, Member: true},
-		})
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		w.PressCell(memberName, roleColumn)
+		w.Tap(i18n.T("role.secretary"))
+		expectRoles(r, apptest.Member, "secretary", "member")
+	})
+}
+
+func TestRemoveSeveralParticipants(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		w.TickRows(memberName, guestName)
+		w.Tap(i18n.T("desk.row_actions"))
+		w.Tap(i18n.T("common.remove"))
+		apptest.ExpectEqual(r, "the events before the confirmation", r.TakeEvents(), nil)
+
+		w.Tap(i18n.T("common.remove"))
+		expectAbsent(r, apptest.Member)
+		expectAbsent(r, apptest.Guest)
+	})
+}
+
+func TestCursorSurvivesRemoteChangesAndAForm(t *testing.T) {
+	uitest.RequireDesktop(t)
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		people, row := w.TableRow(reporterName)
+		w.Canvas.Focus(people)
+		people.SetCursor(row.ID)
+		expectCursorOn := func(person string) {
+			r.T.Helper()
+			w.PressKey(fyne.KeySpace)
+			apptest.ExpectEqual(r, "the row under the cursor", people.Selection(), []string{person})
+			w.PressKey(fyne.KeySpace)
+		}
+
+		r.Do(apptest.Secretary, meeting.RemoveParticipant{Person: apptest.Guest})
+		expectCursorOn(apptest.Reporter)
+		r.Do(apptest.Secretary, meeting.RemoveParticipant{Person: apptest.Reporter})
+		expectCursorOn(apptest.Member) // the row that took her position
+
+		w.PressKey(fyne.KeyReturn)
+		toggle(w, i18n.T("role.secretary"))
+		w.Tap(i18n.T("common.done"))
+		expectRoles(r, apptest.Member, "secretary", "member")
+		expectCursorOn(apptest.Member)
+	})
+}
+
+func createMeetingWithoutBody(r *apptest.Room) {
+	r.T.Helper()
+	r.Do(apptest.Secretary, meeting.Create{Description: meeting.Description{Title: "Hội ý"}})
+}
+
+// On a phone, the roster has a page of its own. A search does not lose the people who are already ticked.
+func TestChairmanComesFromTheBodyAndNotFromAJobTitle(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addStaff(r)
+		createMeetingWithoutBody(r)
+		w := r.OpenDesk(agendascreen.TabPeople, apptest.Phone)
+		pages := w.PageCount()
+
+		w.Tap(i18n.T("desk.add_person"))
+		w.PressCell(anhName, 0)
+		w.Canvas.Focus(apptest.FindAll[*input.TextField](w)[0].Focusable())
+		w.Type("tuong")
+		w.PressKey(fyne.KeyReturn)
+		w.Tap(i18n.T("role.member"))
+
+		expectRoles(r, "anh", "member")
+		expectRoles(r, apptest.Chair, "chair", "member", "chairman")
+		apptest.ExpectEqual(r, "the number of pages", w.PageCount(), pages)
+	})
+}
+
+func TestChairmanIsChosenInAnOfficeWithoutBodies(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addStaff(r)
+		r.ChangeRoster(roster.ChangeOrg{Change: org.Change{RemovedBodies: []org.BodyID{official.CommitteeBody, official.CouncilBody}}})
+		createMeetingWithoutBody(r)
+
+		w := r.OpenDesk(agendascreen.TabPeople, apptest.Mouse)
+		w.Tap(anhName)
+		w.Tap(i18n.T("desk.members_with_chairman", anhName))
+		expectRoles(r, "anh", "chair", "member", "chairman")
+	})
+}
+
+func TestSavedGroups(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		r.ChangeRoster(roster.SetGroup{Group: roster.Group{ID: "g", Name: "Ủy ban", Members: []roster.GroupMember{
+			{Person: apptest.ViceChair},
+			{Person: "anh", Roles: []roster.GroupRole{roster.GroupRoleVotingMember}},
+		}}})
+
+		w.Tap(i18n.T("groups.add"))
+		w.Tap("Ủy ban")
+		expectRoles(r, "anh", "member")
+		expectRoles(r, apptest.ViceChair, "member") // a participant keeps the role that they have
+
+		w.Tap(i18n.T("groups.add"))
+		w.Tap(i18n.T("groups.delete"))
+		w.Tap("Ủy ban")
+		w.Tap(i18n.T("common.delete"))
+
+		w.TickRows(chairName, reporterName)
+		w.Tap(i18n.T("desk.row_actions"))
+		w.Tap(i18n.T("groups.save"))
+		w.Fill(i18n.T("groups.name"), "Thường trực")
+		w.Tap(i18n.T("common.save"))
+
+		groups := map[string][]meeting.PersonID{}
+		for _, g := range r.Roster().Groups {
+			for _, m := range g.Members {
+				groups[g.Name] = append(groups[g.Name], m.Person)
+			}
+		}
+		apptest.ExpectEqual(r, "the groups", groups, map[string][]meeting.PersonID{"Thường trực": {apptest.Chair, apptest.Reporter}})
+	})
+}
+
+// inviteUnit invites a department in which "anh" works.
+func inviteUnit(r *apptest.Room) {
+	r.T.Helper()
+	r.ChangeRoster(roster.ChangeOrg{Change: org.Change{
+		Units:     []org.Unit{{ID: "economy", Name: "Phòng Kinh tế"}},
+		Positions: []org.Position{{Person: "anh", Unit: "economy", Title: "Trưởng phòng"}},
+	}})
+	r.Do(apptest.Secretary, meeting.InviteUnit{Unit: "economy"})
+}
+
+func TestInviteUnits(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		inviteUnit(r)
+		w.Tap(i18n.T("units.invited_count", 1))
+		w.ExpectText(i18n.T("units.no_admin"))
+
+		w.Tap(i18n.T("units.invite"))
+		w.Tap("Văn phòng UBND thành phố")
+		w.PressKey(fyne.KeyEscape)
+
+		w.PressCell("Phòng Kinh tế", 0)
+		w.TickRows(anhName)
+		w.Tap(i18n.T("common.done"))
+		apptest.ExpectEqual(r, "the attendees", r.State().InvitedUnits["economy"].Attendees, []meeting.PersonID{"anh"})
+
+		w.PressCell("Phòng Kinh tế", 2)
+		want := map[org.UnitID]meeting.UnitInvitation{official.OfficeUnit: {Name: "Văn phòng UBND thành phố"}}
+		apptest.ExpectEqual(r, "the invited units", r.State().InvitedUnits, want)
 	})
 }

@@ -1,97 +1,108 @@
-package participants
+package participants_test
 
 import (
-	"slices"
 	"testing"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 )
 
-func TestUpdateParticipantNameFromRoster(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		part := b.Fake.View.People[0]
-		for i := range b.Fake.Roster.People {
-			if p := &b.Fake.Roster.People[i]; p.ID == part.Person {
-				p.Name = part.Name
-				p.Position = part.Position
-				p.Unit = part.Unit
-			}
-		}
+func TestRolesAndRemovalCanBeUndone(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		roles := func() []string { return rolesOf(r, apptest.Member) }
+		apptest.ExpectUndoable(w, roles, []string{"secretary", "member"}, func() {
+			w.Tap(memberName)
+			toggle(w, i18n.T("role.secretary"))
+			w.Tap(i18n.T("common.done"))
+		})
 
-		b.UI.editParticipant(part)
-		if b.ShowsText(i18n.T("desk.take_name")) {
-			t.Error("an update is offered although the name is unchanged")
-		}
-
-		b.Host.Stack.HandleEscape()
-		for i := range b.Fake.Roster.People {
-			if p := &b.Fake.Roster.People[i]; p.ID == part.Person {
-				p.Name = "Trần Minh Khôi Nguyên"
-			}
-		}
-
-		b.UI.editParticipant(part)
-		b.PressButton(i18n.T("desk.take_name"))
-
-		got := b.Fake.View.People[0].Participant
-		if got.Name != "Trần Minh Khôi Nguyên" || !slices.Equal(got.Roles, part.Roles) || got.Member != part.Member {
-			t.Errorf("the meeting has %+v", got)
-		}
+		audience := func() []meeting.PersonID { return r.State().Items[apptest.RestrictedItem].Audience }
+		apptest.ExpectUndoable(w, audience, []meeting.PersonID{apptest.Secretary}, func() {
+			w.Tap(viceChairName)
+			w.Tap(i18n.T("desk.remove_participant"))
+			w.Tap(i18n.T("common.remove"))
+			expectAbsent(r, apptest.ViceChair)
+		})
+		expectRoles(r, apptest.ViceChair, "member")
 	})
 }
 
-// Two secretaries give one person different roles at the same time. When one secretary undoes their change, the role
-// given by the other secretary stays.
+// Two secretaries give one person different roles at the same time. Undo keeps the role that the other has given.
 func TestConcurrentRoleEdits(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.editParticipant(b.Fake.View.People[1])
-		b.TapIconButton(i18n.T("role.secretary"))
-		b.Fake.View.People[1].Roles = []meeting.Role{meeting.Chair}
-		b.Host.Refresh()
-		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.AssertCalls(meeting.SetParticipant{
-			Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair, meeting.Secretary}, Member: true},
-		})
-		b.Fake.RecordedCalls = nil
-		b.TapIconButton(i18n.T("desk.is_member"))
-		b.PressButton(i18n.T("common.done"))
-		b.AssertCalls(meeting.SetParticipant{
-			Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair, meeting.Secretary}},
-		})
-		b.Fake.RecordedCalls = nil
-		b.UI.meeting.Undo()
-		b.AssertCalls(meeting.SetParticipant{
-			Participant: meeting.Participant{Person: "tuan", Roles: []meeting.Role{meeting.Chair}, Member: true},
-		})
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		w.Tap(memberName)
+		toggle(w, i18n.T("role.secretary"))
+		asChair := meeting.Participant{Person: apptest.Member, Roles: []meeting.Role{meeting.Chair}, Member: true}
+		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: asChair})
+		r.Wait(form.AutosaveDelay)
+		expectRoles(r, apptest.Member, "chair", "secretary", "member")
+
+		toggle(w, i18n.T("desk.is_member"))
+		w.Tap(i18n.T("common.done"))
+		expectRoles(r, apptest.Member, "chair", "secretary")
+
+		w.Undo()
+		expectRoles(r, apptest.Member, "chair", "member")
 	})
 }
 
-func TestRefusedRoleChangeKeepsFormOpen(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.editParticipant(b.Fake.View.People[3])
-		b.Fake.ErrToReturn = device.NewError("last_secretary")
-		b.TapIconButton(i18n.T("role.secretary"))
-		b.PressButton(i18n.T("common.done"))
-		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.Refusal("last_secretary")) {
-			t.Error("the refusal is not shown")
-		}
+func TestFormOfTheLastSecretaryStaysOpenWithTheRefusal(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		refusal := i18n.Refusal("needs_secretary")
+		w.Tap(secretaryName)
+		toggle(w, i18n.T("role.secretary"))
+		w.Tap(i18n.T("common.done"))
+		w.ExpectText(refusal, i18n.T("desk.person_role"))
+
+		toggle(w, i18n.T("role.secretary"))
+		r.Wait(apptest.ActionTime)
+		w.ExpectNoText(refusal)
+
+		w.Tap(i18n.T("desk.remove_participant"))
+		w.Tap(i18n.T("common.remove"))
+		w.ExpectText(refusal, i18n.T("desk.person_role"))
+		expectRoles(r, apptest.Secretary, "secretary")
 	})
 }
 
-// A meeting's only secretary cannot be removed from the meeting. The form stays open and shows the error.
-func TestRefusedParticipantRemovalKeepsForm(t *testing.T) {
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openList()
-		b.TapCard("Đỗ Thị Lan")
-		b.Fake.ErrToReturn = &meeting.Refusal{Code: meeting.InUse, What: "last secretary"}
-		b.PressButton(i18n.T("desk.remove_participant"))
-		b.PressButton(i18n.T("common.remove"))
-		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("needs_secretary")) {
-			t.Error("the refusal is not shown")
-		}
+func TestDeputyOfACouncilIsNotOfferedToAStandIn(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.Do(apptest.Secretary,
+			meeting.Create{Description: meeting.Description{Title: "Kỳ họp thứ 5", Body: official.CouncilBody}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: apptest.Member}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: apptest.Guest}},
+		)
+		expectRoles(r, apptest.ViceChair, "chair", "member", "chairman")
+
+		w := r.OpenDesk(agendascreen.TabPeople, apptest.Mouse)
+		w.Tap(guestName)
+		w.Tap(i18n.T("desk.stand_in"))
+		w.ExpectText(memberName)
+		w.ExpectNoText(viceChairName)
+	})
+}
+
+// Until the meeting is held, the server updates the names by itself.
+func TestUpdateParticipantNameFromRoster(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := r.OpenDesk(agendascreen.TabPeople, apptest.Mouse)
+		w.PressCell(memberName, 0)
+		w.ExpectNoText(i18n.T("desk.take_name"))
+		w.Back()
+
+		person := r.Roster().People[apptest.Member]
+		person.Name = "Trần Minh Khôi Nguyên"
+		r.ChangeRoster(roster.SetPerson{Person: person})
+		w.PressCell(memberName, 0)
+		w.Tap(i18n.T("desk.take_name"))
+
+		apptest.ExpectEqual(r, "the name", r.State().People[apptest.Member].Name, person.Name)
+		expectRoles(r, apptest.Member, "member")
 	})
 }

@@ -1,87 +1,136 @@
-package participants
+package participants_test
 
 import (
 	"testing"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/ui/desk/desktest"
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
+const (
+	standInName     = "Phạm Thị Chi"
+	standInPosition = "Phó Giám đốc"
+)
+
+// collectReplies publishes the sample meeting. The Chair and the ViceChair come, the Reporter is absent, the Member sends a stand-in,
+// and the Guest does not reply.
+func collectReplies(r *apptest.Room) {
+	r.T.Helper()
+	r.PublishMeeting()
+	r.Do(apptest.Chair, meeting.GiveRSVP{Reply: meeting.Coming})
+	r.Do(apptest.ViceChair, meeting.GiveRSVP{Reply: meeting.Coming})
+	r.Do(apptest.Secretary, meeting.GiveRSVP{Person: apptest.Reporter, Reply: meeting.Absent, Reason: "Lý do sức khỏe"})
+	r.Do(apptest.Member, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: standInName, Position: standInPosition})
+}
+
+func runWithReplies(t *testing.T, test func(r *apptest.Room, w *apptest.Window)) {
+	t.Helper()
+	apptest.Run(t, func(r *apptest.Room) {
+		collectReplies(r)
+		test(r, r.OpenDesk(agendascreen.TabInvitation, apptest.Mouse))
+	})
+}
+
+func openReply(w *apptest.Window, name string) {
+	w.T.Helper()
+	const replyColumn = 4
+	w.PressCell(name, replyColumn)
+}
+
+func standInOf(r *apptest.Room, person meeting.PersonID) meeting.Participant {
+	return r.State().StandIns()[person]
+}
+
+func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
+	runWithReplies(t, func(r *apptest.Room, w *apptest.Window) {
+		w.ExpectText(i18n.T("rsvp.counts", 2, 1, 1, 1), i18n.N("desk.unanswered", 1))
+
+		w.Tap(i18n.N("rsvp.remind", 1))
+		if r.State().RemindedAt.IsZero() {
+			r.T.Error("nobody was reminded")
+		}
+
+		w.Tap(i18n.T("rsvp.copy_names"))
+		apptest.ExpectEqual(r, "the clipboard", fyne.CurrentApp().Clipboard().Content(), guestName+", Phó Giám đốc Sở\n")
+
+		r.Do(apptest.Secretary, meeting.Cancel{Reason: "Bão"})
+		w.ExpectNoText(i18n.T("rsvp.list"))
+	})
+}
+
 func TestSecretaryRecordsAndUndoesReply(t *testing.T) {
-	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		b.UI.ReplyCells()["ha"].OnPress()
-		b.PressButton(i18n.T("rsvp.coming"))
-		b.PressButton(i18n.T("rsvp.absent"))
-		b.TextFieldAt(0).SetText("Trùng lịch")
-		b.PressButton(i18n.T("common.save"))
-		b.UI.meeting.Undo()
-		b.AssertCalls("answer ha: coming|||", "answer ha: absent|Trùng lịch||", "answer ha: absent|Lý do sức khỏe||")
+	runWithReplies(t, func(r *apptest.Room, w *apptest.Window) {
+		expectReply := func(reply meeting.RSVPReply, reason string) {
+			r.T.Helper()
+			answer := r.State().InvitationAnswerOf(apptest.Reporter)
+			apptest.ExpectEqual(r, "the reply", answer.Reply, reply)
+			apptest.ExpectEqual(r, "the reason", answer.Reason, reason)
+		}
+
+		openReply(w, reporterName)
+		w.ExpectText("Lý do sức khỏe", i18n.T("rsvp.noted_by", secretaryName))
+		w.Tap(i18n.T("rsvp.coming"))
+		expectReply(meeting.Coming, "")
+
+		w.Tap(i18n.T("rsvp.absent"))
+		w.Fill(i18n.T("rsvp.reason_if_any"), "Trùng lịch")
+		w.Tap(i18n.T("common.save"))
+		expectReply(meeting.Absent, "Trùng lịch")
+
+		w.Back()
+		w.Undo()
+		expectReply(meeting.Coming, "")
+		w.Undo()
+		expectReply(meeting.Absent, "Lý do sức khỏe")
 	})
 }
 
-func TestReplyThatReleasesAStandInIsConfirmed(t *testing.T) {
-	v := desktest.ViewWithInvitationReplies()
-	for i := range v.InvitationResponses.Rows {
-		if row := &v.InvitationResponses.Rows[i]; row.ID == "tuan" {
-			row.StandInName = "Phạm Thị Chi"
-		}
-	}
+func TestStandInGetsAnAccountAndIsReleasedOnlyAfterAConfirmation(t *testing.T) {
+	runWithReplies(t, func(r *apptest.Room, w *apptest.Window) {
+		openReply(w, memberName)
+		w.Tap(i18n.T("rsvp.make_account"))
+		w.Tap(i18n.T("common.add")) // the fields are filled from the reply
+		w.ExpectText(i18n.T("signin.pin_of", standInName))
 
-	suite.Run(t, v, func(b harness) {
-		b.UI.ReplyCells()["tuan"].OnPress()
-		b.PressButton(i18n.T("rsvp.coming"))
-		b.AssertCalls()
-		if !b.ShowsText(i18n.T("rsvp.comes_in_person_help", "Phạm Thị Chi")) {
-			t.Error("the secretary is not asked")
-		}
-	})
-}
+		account := r.Roster().People[standInOf(r, apptest.Member).Person]
+		got := []string{account.Name, account.Position, account.Unit}
+		apptest.ExpectEqual(r, "the account", got, []string{standInName, standInPosition, "Sở Xây dựng"})
 
-// The secretary fills in two fields to create an account for a stand-in, who then represents the absent person. The new
-// PIN is shown once.
-func TestCreateStandInAccount(t *testing.T) {
-	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		b.UI.ReplyCells()["tuan"].OnPress()
-		b.PressButton(i18n.T("rsvp.make_account"))
-		if b.TextFieldAt(0).Text() != "Phạm Thị Chi" || b.TextFieldAt(1).Text() != "Phó Chánh Văn phòng" {
-			t.Errorf("the fields are not prefilled: %q, %q", b.TextFieldAt(0).Text(), b.TextFieldAt(1).Text())
-		}
+		w.Tap(i18n.T("common.done"))
+		w.Tap(i18n.T("rsvp.coming"))
+		w.ExpectText(i18n.T("rsvp.comes_in_person_help", standInName))
+		expectRoles(r, account.ID, "for member")
 
-		b.PressButton(i18n.T("common.add"))
-		b.Fake.PendingCallbacks[0](nil)
-		b.AssertCalls(
-			"add person Phạm Thị Chi|Phó Chánh Văn phòng|Ủy ban nhân dân thành phố|0|false|person PIN 6 digits",
-			"new (Phạm Thị Chi) stands in for tuan",
-		)
-		if !b.ShowsText(i18n.T("signin.pin_of", "Phạm Thị Chi")) {
-			t.Error("the PIN is not shown")
-		}
+		w.Tap(i18n.T("rsvp.coming"))
+		expectAbsent(r, account.ID)
 	})
 }
 
 func TestStandInKeepsExistingAccount(t *testing.T) {
-	v := desktest.ViewWithInvitationReplies()
-	v.NonParticipants = []device.PersonRow{
-		{ID: "chi", Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Unit: "Ủy ban nhân dân thành phố"},
-	}
+	runWithReplies(t, func(r *apptest.Room, w *apptest.Window) {
+		r.AddPerson(roster.Person{ID: "chi", Name: standInName, Position: standInPosition, Unit: "Sở Xây dựng"})
+		openReply(w, memberName)
+		w.Tap(i18n.T("rsvp.make_account"))
+		w.Tap(i18n.T("common.add"))
 
-	suite.Run(t, v, func(b harness) {
-		b.Fake.Roster.People = v.NonParticipants
-		b.UI.ReplyCells()["tuan"].OnPress()
-		b.PressButton(i18n.T("rsvp.make_account"))
-		b.PressButton(i18n.T("common.add"))
-		b.AssertCalls("chi (Phạm Thị Chi) stands in for tuan")
+		expectRoles(r, "chi", "for member")
+		w.ExpectNoText(i18n.T("signin.pin_of", standInName))
 	})
 }
 
-func TestRepliesAreReadOnlyWithoutPermission(t *testing.T) {
-	v := desktest.ViewWithInvitationReplies()
-	v.InvitationResponses.CanRecordResponses = false
-	suite.Run(t, v, func(b harness) {
-		b.UI.ReplyCells()["tuan"].OnPress()
-		if buttons := desktest.ButtonLabels(b.Canvas); len(buttons) > 0 || len(b.UI.BuildReplySummary()) != 1 {
-			t.Errorf("offered: %q, or a reminder", buttons)
-		}
+func TestRepliesToAPostponedMeetingAreReadOnly(t *testing.T) {
+	runWithReplies(t, func(r *apptest.Room, w *apptest.Window) {
+		r.Do(apptest.Secretary, meeting.Reschedule{Reason: "Bão"})
+		w.ExpectText(i18n.T("rsvp.list"))
+		w.ExpectNoText(i18n.T("rsvp.copy_names"))
+
+		openReply(w, memberName)
+		w.ExpectText("Giám đốc")
+		w.ExpectNoText(i18n.T("rsvp.note_down"), i18n.T("rsvp.make_account"))
 	})
 }
