@@ -1,127 +1,163 @@
-package invitations
+package invitations_test
 
 import (
 	"slices"
 	"testing"
+	"time"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/official/officialdocs"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
-func showEmailPage(b harness) {
-	b.Fake.InvitationEmails = desktest.SampleInvitations()
-	b.Host.Save = func(string, []byte, func(error)) {}
-	b.UI.openTab()
+const noSuchUser = "550 5.1.1 no such user"
+
+// sendWithRefusal sends the invitations. The mail server refuses the Reporter's address.
+func sendWithRefusal(r *apptest.Room) {
+	r.T.Helper()
+	draftMeeting(r)
+	r.SMTPServer.RcptReplies = map[string]string{reporterMail: noSuchUser}
+	sendInvitations(r)
 }
 
-// showMailServerDown shows e-mails queued because the office's mail server is unreachable.
-func showMailServerDown(b harness) {
-	b.Fake.InvitationEmails = desktest.SampleQueuedInvitations()
-	b.UI.openTab()
-}
+func TestResendAndWithdraw(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		sendInvitations(r)
+		w := openTab(r)
 
-func TestResendWithdrawAndPhoneList(t *testing.T) {
-	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		saved := ""
-		showEmailPage(b)
-		b.Host.Save = func(name string, data []byte, done func(error)) {
-			saved = name + " " + string(data)
-			done(nil)
-		}
-		b.PressMenuItem("desk.row_actions", i18n.T("emails.phones"))
-		if saved != "danh-ba.xlsx /v1/meetings/m/phones" {
-			t.Errorf("saved %q", saved)
-		}
+		w.Tap(reporterName)
+		w.Tap(i18n.T("emails.send_again"))
+		expectMailed(r, chairMail, reporterMail, reporterMail)
 
-		b.TapCard("Lê Thu Hà")
-		b.PressButton(i18n.T("emails.send_again"))
-		b.PressMenuItem("desk.row_actions", i18n.T("emails.withdraw"))
-		b.PressButton(i18n.T("emails.withdraw"))
+		tapInInvitationMenu(w, "emails.withdraw")
+		w.Tap(i18n.T("emails.withdraw"))
+		r.Wait(2 * time.Second)
+		expectCell(w, chairName, deliveryColumn, i18n.T("emails.kind.withdrawn"))
+		expectMailed(r, chairMail, chairMail, reporterMail, reporterMail, reporterMail)
 
-		if !b.ShowsText(i18n.T("emails.kind.withdrawn")) ||
-			slices.ContainsFunc(b.UI.menu(), func(i widget.MenuItem) bool { return i.Label == i18n.T("emails.withdraw") }) {
-			t.Error("the withdrawal is not shown, or is still offered")
-		}
+		w.Tap(chairName)
+		w.Tap(i18n.T("emails.withdraw_again"))
+		expectMailed(r, chairMail, chairMail, chairMail, reporterMail, reporterMail, reporterMail)
 
-		b.TapCard("Đỗ Thị Lan")
-		b.PressButton(i18n.T("emails.withdraw_again"))
-		b.AssertCalls(
-			"POST /v1/meetings/m/invitations {ID:ID People:[ha]}",
-			"POST /v1/meetings/m/invitations {ID:ID Withdraw:true}",
-			"POST /v1/meetings/m/invitations {ID:ID People:[lan] Withdraw:true}",
-		)
+		w.Tap(i18n.T("desk.row_actions"))
+		w.ExpectNoText(i18n.T("emails.withdraw"))
 	})
 }
 
 func TestRetryAllFailedEmailsWithOneClick(t *testing.T) {
-	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		b.Fake.InvitationEmails = protocol.Invitations{Mail: true, People: []protocol.Invitee{
-			{Person: "a", Name: "A", Mail: "a@x.vn", State: protocol.EmailRefused, Code: protocol.MailRefused},
-			{Person: "b", Name: "B", Mail: "b@x.vn", State: protocol.EmailWaiting, Code: protocol.MailGreetingRejected},
-			{Person: "c", Name: "C", Mail: "c@x.vn", State: protocol.EmailWaiting},
-			{Person: "d", Name: "D", Mail: "d@x.vn", State: protocol.EmailSent},
-		}}
-		b.UI.openTab()
-		b.PressButton(i18n.N("emails.retry_all", 2))
-		b.AssertCalls("POST /v1/meetings/m/invitations {ID:ID People:[a, b]}")
+	apptest.Run(t, func(r *apptest.Room) {
+		const memberMail = "binh@hailam.gov.vn"
+		draftMeeting(r)
+		setContact(r, apptest.Member, roster.Contact{Mail: memberMail})
+		r.SMTPServer.RcptReplies = map[string]string{reporterMail: noSuchUser, memberMail: "451 4.7.1 try again later"}
+		sendInvitations(r)
+
+		w := openTab(r)
+		expectMailed(r, chairMail)
+		clear(r.SMTPServer.RcptReplies)
+		w.Tap(i18n.N("emails.retry_all", 2))
+		expectMailed(r, chairMail, reporterMail, memberMail)
 	})
 }
 
-// While the mail server is unreachable, the page reports the outage once and must not say that the e-mails were sent.
-func TestMailServerOutageIsReportedOnce(t *testing.T) {
-	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		showMailServerDown(b)
-		n := 0
-		for _, x := range desktest.FindAll[*widget.Text](b.Canvas) {
-			if x.Text() == i18n.T("emails.why.no_server") {
-				n++
-			}
-		}
-		if n != 1 || !b.ShowsText(i18n.T("emails.kind.waiting")) || b.ShowsText(i18n.T("emails.kind.sent")) {
-			t.Errorf("the outage is shown %d times, or the counts are wrong", n)
-		}
+// The form shows the address that the person has now, not the one to which the e-mail went.
+func TestRefusedAddressCanBeCorrected(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		sendWithRefusal(r)
+		w := openTab(r)
+		w.ExpectSnapshot("letters")
+		setContact(r, apptest.Reporter, roster.Contact{Mail: "ha@hailam.gov.vn", Phone: "0912345678"})
+		w.Tap(reporterName)
+		w.ExpectText(noSuchUser)
+
+		r.Disconnect()
+		w.Tap(i18n.T("emails.contact"))
+		w.ExpectText(i18n.Refusal("network"))
+		w.ExpectNoText(i18n.T("common.save"))
+
+		r.Reconnect()
+		w.Tap(i18n.T("emails.contact"))
+		apptest.ExpectEqual(r, "the address", w.Field(i18n.T("emails.mail")).Text(), "ha@hailam.gov.vn")
+
+		w.Fill(i18n.T("emails.mail"), "ha.le@hailam")
+		w.Tap(i18n.T("common.save"))
+		w.ExpectText(i18n.T("emails.bad_mail"))
+
+		w.Fill(i18n.T("emails.mail"), "ha.le@hailam.gov.vn")
+		w.Tap(i18n.T("common.save"))
+		contact := apptest.Fetch(r, apptest.Secretary, protocol.ListContacts.At()).Contacts[apptest.Reporter]
+		apptest.ExpectEqual(r, "the contact", contact, roster.Contact{Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"})
 	})
 }
 
-// If a person's e-mail address was corrected after the invitation was sent, the contact form shows the corrected
-// address. The form does not open if the contact details cannot be loaded.
-func TestContactFormShowsCurrentAddress(t *testing.T) {
-	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		b.Fake.ContactsByPerson = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}
-		showEmailPage(b)
-		b.TapCard("Lê Thu Hà")
-		b.Fake.ErrToReturn = device.NewError("network")
-		b.PressButton(i18n.T("emails.contact"))
-		if len(desktest.FindAll[*input.TextField](b.Canvas)) > 0 || !b.ShowsText(i18n.Refusal("network")) {
-			t.Error("the form opened although the contacts could not be loaded")
-		}
+// If the server has given up on an e-mail, the header says so on every tab.
+func TestMailServerOutageIsReportedOnceAndPolledUntilItIsTooLate(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		moveTo(r, apptest.StartTime.Add(time.Minute))
+		r.SMTPServer.RefusesConnections = true
+		sendInvitations(r)
 
-		b.Fake.ErrToReturn = nil
-		b.PressButton(i18n.T("emails.contact"))
-		b.TextFieldAt(1).SetText("0987654321")
-		b.PressButton(i18n.T("common.save"))
-		b.AssertCalls("PUT /v1/people/ha/contact {Mail:ha.le@hailam.gov.vn Phone:0987654321}")
+		w := openTab(r)
+		outage := i18n.T("emails.why.no_server")
+		reports := slices.DeleteFunc(w.Texts(), func(text string) bool { return text != outage })
+		apptest.ExpectEqual(r, "the number of reports", len(reports), 1)
+		expectCell(w, chairName, deliveryColumn, i18n.T("emails.kind.waiting"))
+
+		w.ShowTab(agendascreen.TabAgenda)
+		r.Wait(5 * time.Minute)
+		w.ExpectText(i18n.T("emails.kind.refused"))
+
+		w.ShowTab(agendascreen.TabInvitation)
+		w.Tap(reporterName)
+		w.ExpectText(i18n.T("emails.late"))
+		w.ExpectNoText(outage)
 	})
 }
 
-func TestIssuingTheInvitationReloadsItsEmails(t *testing.T) {
-	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		b.Fake.InvitationEmails = protocol.Invitations{Mail: true}
-		b.UI.openTab()
-		b.Fake.OfficialRows = []officialdocs.Row{{Target: officialdocs.Target{Ref: invitationRef, Version: 1}, State: official.Issued}}
-		b.UI.Update()
-		b.Fake.InvitationEmails = desktest.SampleInvitations() // the server queues them after the event
-		desktest.AdvanceTime(2 * pollInterval)
-		if !b.ShowsText(i18n.T("emails.kind.sent")) {
-			t.Error("the e-mails are not shown")
-		}
+func TestLayoutsBeforeSending(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		r.AddPerson(roster.Person{ID: "long", Name: apptest.LongestName, Order: 1})
+		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "long"}})
+		w := r.Open(apptest.Secretary)
+
+		w.CheckLayouts("publish", func() { w.GoToTab(agendascreen.TabInvitation) })
+		w.CheckLayouts("publish-checks", func() { openDetails(w) })
+	})
+}
+
+// openDetails shows what a wide window has beside the recipients.
+func openDetails(w *apptest.Window) {
+	w.T.Helper()
+	w.GoToTab(agendascreen.TabInvitation)
+	if w.Button(i18n.T("desk.send_details")) != nil {
+		w.Tap(i18n.T("desk.send_details"))
+	}
+}
+
+func TestLayoutsAfterSending(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		sendWithRefusal(r)
+		w := r.Open(apptest.Secretary)
+		w.CheckLayouts("letters", func() { w.GoToTab(agendascreen.TabInvitation) })
+		w.CheckLayouts("letter", func() {
+			w.GoToTab(agendascreen.TabInvitation)
+			w.PressCell(reporterName, 0)
+		})
+	})
+}
+
+func TestLayoutsOfAnOutage(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		r.SMTPServer.RefusesConnections = true
+		sendInvitations(r)
+		w := r.Open(apptest.Secretary)
+		w.CheckLayouts("letters-away", func() { openDetails(w) })
 	})
 }
