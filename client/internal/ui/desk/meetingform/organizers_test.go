@@ -1,119 +1,99 @@
-package meetingform
+package meetingform_test
 
 import (
+	"maps"
+	"slices"
 	"testing"
 
-	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
-func TestChoosingABodyProposesItsUnit(t *testing.T) {
-	open := func(b harness) *meetingFields {
-		x := newMeetingFields(b.UI.forms, "new", desk.MeetingForm{})
-		x.form.Open("", i18n.T("desk.create"), x.objects()...)
-		return x
-	}
+const (
+	committeeName = "Ủy ban nhân dân thành phố Hải Lam"
+	councilName   = "Hội đồng nhân dân thành phố Hải Lam"
+)
 
-	suite.RunWithFake(t, desktest.FakeWithUnits(), desktest.WideWindowSize, func(b harness) {
-		x := open(b)
-		b.OpenDropDown(i18n.T("bodies.title"))
-		b.PickOption("Ủy ban nhân dân xã")
-		if m, _ := x.readFormValues(); m.Body != "committee" || m.HostUnit != "office" {
-			t.Errorf("%+v", m)
-		}
-	})
-
-	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		if open(b).organizerFields() != nil {
-			t.Error("an office without units has additional fields")
-		}
-	})
-
-	suite.TakeScreenshot(
-		t,
-		"details-with-body",
-		desktest.FakeWithUnits,
-		desktest.WideWindowSize,
-		i18n.Vietnamese,
-		desktest.LightTheme,
-		func(b harness) { b.UI.Open() },
-	)
-}
-
-func TestOnlyTheUserRemovesTheBody(t *testing.T) {
-	suite.RunWithFake(t, desktest.FakeWithUnits(), desktest.WideWindowSize, func(b harness) {
-		base := desk.MeetingForm{Title: "Hội ý", Body: "committee"}
-		x := newMeetingFields(b.UI.forms, "m", base)
-		x.form.Open("", i18n.T("common.done"), x.objects()...)
-
-		unlisted := desk.MeetingForm{Title: "Hội ý", Body: "created meanwhile"}
-		x.applyRemoteChanges(base, unlisted)
-		if got := x.readValidValues(unlisted).Body; got != unlisted.Body {
-			t.Errorf("after a colleague's change, the body is %q", got)
-		}
-
-		x.applyRemoteChanges(desk.MeetingForm{}, base)
-		b.OpenDropDown(i18n.T("bodies.title"))
-		b.PickOption(i18n.T("bodies.none_meets"))
-		if got := x.readValidValues(base).Body; got != "" {
-			t.Errorf("after the user removed it, the body is %q", got)
-		}
-	})
+func expectOrganizers(r *apptest.Room, s meeting.State, body org.BodyID, host org.UnitID) {
+	r.T.Helper()
+	apptest.ExpectEqual(r, "the body", s.Body, body)
+	apptest.ExpectEqual(r, "the host", s.HostUnit, host)
 }
 
 func TestNewMeetingProposesTheCommittee(t *testing.T) {
-	v := desktest.FakeWithUnits().Units
-	v.Room.Org.Bodies = map[org.BodyID]org.Body{
-		"council":   {ID: "council", IsCouncil: true},
-		"committee": {ID: "committee", Unit: "office", IssuesForOtherMeetings: true},
-	}
-	if m := proposedOrganizers(v); m.Body != "committee" || m.HostUnit != "office" {
-		t.Errorf("proposed %+v", m)
-	}
-
-	v.Me.Person = "hanh"
-	if m := proposedOrganizers(v); m.Body != "" {
-		t.Errorf("proposed %q to a unit's administrator", m.Body)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openNewMeetingForm(r, apptest.Secretary)
+		expectOrganizers(r, create(w, "Phiên họp"), official.CommitteeBody, official.CommitteeUnit)
+	})
 }
 
-func TestChoosingACouncilProposesItsKindAndFormOfAddress(t *testing.T) {
-	f := desktest.FakeWithUnits()
-	f.Units.Room.Org.Bodies = map[org.BodyID]org.Body{"council": {ID: "council", Name: "Hội đồng nhân dân xã", IsCouncil: true},
-		"committee": {ID: "committee", Name: "Ủy ban nhân dân xã"}}
+func TestChoosingACouncilProposesItsUnitKindAndFormOfAddress(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openNewMeetingForm(r, apptest.Secretary)
+		w.Choose(i18n.T("bodies.title"), councilName)
+		session := create(w, "Kỳ họp thứ 5")
+		expectOrganizers(r, session, official.CouncilBody, official.CouncilUnit)
+		apptest.ExpectEqual(r, "the kind", session.Kind, "Kỳ họp Hội đồng nhân dân")
+		apptest.ExpectEqual(r, "the form of address", session.Address, meeting.Deputy)
 
-	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
-		x := newMeetingFields(b.UI.forms, "new", desk.MeetingForm{})
-		x.form.Open("", i18n.T("desk.create"), x.objects()...)
-		b.OpenDropDown(i18n.T("bodies.title"))
-		b.PickOption("Hội đồng nhân dân xã")
-		if m := x.readValidValues(desk.MeetingForm{}); m.Kind != councilSessionKind || m.FormOfAddress != meeting.Deputy {
-			t.Errorf("%+v", m)
-		}
+		w.Go(route.NewMeeting{})
+		w.Choose(i18n.T("bodies.title"), councilName)
+		w.Choose(i18n.T("bodies.title"), committeeName)
+		corrected := create(w, "Phiên họp")
+		expectOrganizers(r, corrected, official.CommitteeBody, official.CommitteeUnit)
+		apptest.ExpectEqual(r, "the corrected kind", corrected.Kind, "")
+		apptest.ExpectEqual(r, "the corrected form of address", corrected.Address, meeting.Comrade)
+	})
+}
 
-		b.OpenDropDown(i18n.T("bodies.title"))
-		b.PickOption("Ủy ban nhân dân xã")
-		if m := x.readValidValues(desk.MeetingForm{}); m.Kind != "" || m.FormOfAddress == meeting.Deputy {
-			t.Errorf("after correcting the body: %+v", m)
-		}
+func TestOfficeWithoutUnitsHasNoFieldsForThem(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		structure := r.Roster().Org
+		r.ChangeRoster(roster.ChangeOrg{Change: org.Change{
+			RemovedBodies:    slices.Collect(maps.Keys(structure.Bodies)),
+			RemovedUnits:     slices.Collect(maps.Keys(structure.Units)),
+			RemovedPositions: structure.Positions,
+		}})
+
+		w := openNewMeetingForm(r, apptest.Secretary)
+		w.ExpectText(i18n.T("desk.meeting_title"))
+		w.ExpectNoText(i18n.T("bodies.title"), i18n.T("units.host"))
 	})
 }
 
 func TestUnitAdministratorChoosesOnlyAmongOwnUnits(t *testing.T) {
-	f := desktest.FakeWithUnits()
-	f.Units.Me.Person = "hanh"
-	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
-		x := newMeetingFields(b.UI.forms, "new", desk.MeetingForm{})
-		x.form.Open("", i18n.T("desk.create"), x.objects()...)
-		if x.body.HasChoice() || x.hostUnit.Selected() != "economy" {
-			t.Errorf("bodies are offered: %v; the host is %q", x.body.HasChoice(), x.hostUnit.Selected())
-		}
-		x.hostUnit.Select("office")
-		if x.hostUnit.Selected() == "office" {
-			t.Error("another unit is offered")
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.ChangeRoster(roster.ChangeOrg{Change: org.Change{Units: []org.Unit{
+			{ID: "economy", Name: "Phòng Kinh tế", Admins: []org.PersonID{apptest.Member}},
+			{ID: "land", Parent: "economy", Name: "Tổ Địa chính"},
+		}}})
+
+		w := openNewMeetingForm(r, apptest.Member)
+		w.ExpectNoText(i18n.T("bodies.title"))
+		w.Tap(i18n.T("units.host"))
+		w.ExpectText("Tổ Địa chính")
+		w.ExpectNoText("Văn phòng UBND")
+
+		w.Back()
+		expectOrganizers(r, create(w, "Giao ban phòng"), "", "economy")
+	})
+}
+
+func TestOnlyTheUserRemovesTheBody(t *testing.T) {
+	runOnDetails(t, func(r *apptest.Room, w *apptest.Window) {
+		r.ChangeRoster(roster.ChangeOrg{Change: org.Change{Bodies: []org.Body{{ID: "new", Name: "Ban Chỉ đạo"}}}})
+		r.Do(apptest.Secretary, describe(r, func(d *meeting.Description) { d.Body = "new" })) // the open form does not list it
+		w.Fill(i18n.T("desk.place"), "Phòng họp B")
+		w.Tap(i18n.T("common.done"))
+		apptest.ExpectEqual(r, "the body after a colleague's change", r.State().Body, "new")
+
+		openDetails(w)
+		w.Choose(i18n.T("bodies.title"), i18n.T("bodies.none_meets"))
+		apptest.ExpectEqual(r, "the body after the user removed it", r.State().Body, "")
 	})
 }
