@@ -1,146 +1,149 @@
-package handling
+package handling_test
 
 import (
 	"testing"
-	"time"
 
-	"phonghop/client/internal/ui/desk/desktest"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/uitest"
+	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
-type harness = desktest.Harness[Pages]
+const report = "Báo cáo kinh tế - xã hội"
 
-var suite = desktest.Suite[Pages](func(f *desktest.Fake) (Pages, *pane.Host) {
-	h := desktest.NewHost(f)
-	return Pages{Host: h}, h
-})
+var lanPage = route.Administration{Section: "lan"}
 
-var sampleTime = time.Date(2026, 11, 24, 1, 5, 0, 0, time.UTC)
-
-func submitRules(b harness) func(meeting.Handling) error {
-	return func(rules meeting.Handling) error {
-		return b.Fake.Submit("m", meeting.SetDocumentHandling{Handling: rules})
-	}
+func declareLAN(r *apptest.Room) {
+	r.T.Helper()
+	apptest.Fetch(r, apptest.Secretary, protocol.DeclareIndependentLAN.With(protocol.LANDeclaration{Declared: true}))
 }
 
-func showRules(b harness) {
-	b.Fake.Handling.LAN.Declared = true
-	b.UI.EditRules("Báo cáo tình hình an ninh",
-		meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallAfterItem}, submitRules(b))
+func setRules(r *apptest.Room, rules meeting.Handling) {
+	r.T.Helper()
+	r.Do(apptest.Secretary, meeting.SetDocumentHandling{Item: apptest.ReportItem, Document: apptest.Report, Handling: rules})
 }
 
-func showDeliveries(b harness) {
-	b.Fake.Handling.Devices = []protocol.Delivery{
-		{Name: "Lưu Thị Hoài Ngân", Device: protocol.Device{Name: "iPad"}, At: sampleTime, Downloaded: true},
-		{Name: "Đỗ Khắc Tường", Device: protocol.Device{Name: "Galaxy Tab"}, At: sampleTime, Deleted: sampleTime.Add(time.Hour)}}
-	b.UI.OpenDeliveries("m", "i", "d", "Báo cáo tình hình an ninh", func() bool { return true })
+func expectRules(r *apptest.Room, index int, want meeting.Handling) {
+	r.T.Helper()
+	apptest.ExpectEqual(r, "the rules", r.State().Contents[apptest.ReportItem].Documents[index].Handling, want)
 }
 
-func showRegister(b harness) {
-	b.Fake.Handling.Register = []protocol.SecretRegisterEntry{{Number: "1", At: sampleTime, By: "Trần Thu Vân", Pages: 3, Recalled: true},
-		{
-			Number:     "2",
-			At:         sampleTime,
-			By:         "Trần Thu Vân",
-			Pages:      14,
-			Meeting:    "Phiên họp tháng 11",
-			Title:      "Báo cáo 12/BC-CAX",
-			Recipients: []string{"Đỗ Khắc Tường", "Lưu Thị Hoài Ngân"},
-		}}
-
-	b.UI.OpenRegister()
+// openForReport opens an entry of the menu of the sample meeting's first document.
+func openForReport(w *apptest.Window, key string) {
+	w.T.Helper()
+	w.GoToTab(agendascreen.TabAgenda)
+	w.TapInRowMenu(report, i18n.T(key))
 }
 
-func showFailedLAN(b harness) {
-	b.Fake.Handling.LAN = protocol.IndependentLAN{
-		Declared: true,
-		By:       "Trần Thu Vân",
-		At:       sampleTime,
-		Problems: []string{protocol.LANDefaultRoute, protocol.LANInterfaces},
-	}
-	b.UI.IndependentLAN().Push(b.Host, i18n.T("handling.lan"))
+func openRulesForNewFiles(w *apptest.Window) {
+	w.T.Helper()
+	w.GoToTab(agendascreen.TabAgenda)
+	w.TapInRowMenu("Báo cáo tình hình kinh tế - xã hội tháng 11", i18n.T("handling.add"))
 }
 
-func TestEditRules(t *testing.T) {
-	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) {
-		b.UI.EditRules("Báo cáo", meeting.Handling{}, submitRules(b))
-		b.TapIconButton("Bảo mật tài liệu này")
-		if b.ShowsText("Bí mật nhà nước độ Mật") || !b.ShowsText(i18n.Refusal("needs_independent_lan")) {
-			t.Error("the grade is offered outside an independent LAN")
-		}
+func TestEditRulesAndOfferTheGradeOnlyInAnIndependentLAN(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.DraftMeeting()
+		w := r.Open(apptest.Secretary, apptest.Mouse)
+		openForReport(w, "handling.title")
+		w.Tap("Bảo mật tài liệu này")
+		w.ExpectText(i18n.Refusal("needs_independent_lan"))
+		w.ExpectNoText("Bí mật nhà nước độ Mật")
 
-		b.TapIconButton("Không lưu trên thiết bị")
-		uitest.TapText(b.Canvas, "Thu hồi khi xong nội dung")
-		b.PressButton("Lưu")
-		showRules(b)
-		b.TapIconButton("Bí mật nhà nước độ Mật")
-		b.PressButton("Lưu")
-		b.PressButton("Đặt độ Mật")
+		w.Tap("Không lưu trên thiết bị")
+		w.Tap("Thu hồi khi xong nội dung")
+		w.Tap("Lưu")
+		rules := meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallAfterItem}
+		expectRules(r, 0, rules)
 
-		b.AssertCalls(
-			meeting.SetDocumentHandling{Handling: meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallAfterItem}},
-			meeting.SetDocumentHandling{
-				Handling: meeting.Handling{
-					Watermark:  true,
-					NoDownload: true,
-					NoOffline:  true,
-					Recall:     meeting.RecallAfterItem,
-					Grade:      meeting.GradeSecret,
-				},
-			})
+		declareLAN(r)
+		w.TapInRowMenu(report, i18n.T("handling.title"))
+		w.ExpectSnapshot("rules")
+		w.Tap("Bí mật nhà nước độ Mật")
+		w.Tap("Lưu")
+		w.Tap("Đặt độ Mật")
+		rules.NoOffline = true
+		rules.Grade = meeting.GradeSecret
+		expectRules(r, 0, rules)
+
+		w.TapInRowMenu(report, i18n.T("handling.register"))
+		w.ExpectText(i18n.T("handling.register_entry", "1", report), "Trần Thu Vân")
 	})
 }
 
-func TestDeclareIndependentLAN(t *testing.T) {
-	suite.RunWithFake(t, desktest.FakeWithDraftMeeting(), desktest.PortraitWindowSize, func(b harness) {
-		b.UI.IndependentLAN().Push(b.Host, i18n.T("handling.lan"))
-		b.PressButton("Khai báo mạng độc lập")
-		b.PressButton("Xác nhận")
-		if !b.ShowsText(i18n.T("handling.lan_on")) {
-			t.Errorf("the mode is not shown as active: %+v", b.Fake.Handling.LAN)
-		}
+func TestNewFilesGetTheirRulesBeforeTheUpload(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.DraftMeeting()
+		w := r.Open(apptest.Secretary, apptest.Mouse)
+		openRulesForNewFiles(w)
+
+		w.Desktop.Choose(apptest.File{Name: "An ninh.pdf", Data: servertest.PDF("An ninh", 1)})
+		w.Tap(i18n.T("handling.choose_files"))
+		expectRules(r, 1, meeting.Handling{Watermark: true, NoDownload: true, NoOffline: true, Recall: meeting.RecallAfterMeeting})
 	})
 }
 
-func TestScreenshots(t *testing.T) {
-	uitest.RequireScreenshots(t)
-	fake := desktest.FakeWithDraftMeeting
-	suite.TakeScreenshot(t, "rules", fake, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showRules)
+// deliverAndRecall recalls the report after the Chair has read it, and the ViceChair has downloaded it.
+func deliverAndRecall(r *apptest.Room) {
+	r.T.Helper()
+	r.DraftMeeting()
+	setRules(r, meeting.Handling{Watermark: true, NoOffline: true})
+	r.Do(apptest.Secretary, meeting.Publish{})
 
-	suite.TakeScreenshot(
-		t,
-		"new-files-phone-en",
-		fake,
-		desktest.PhoneWindowSize,
-		i18n.English,
-		desktest.LightTheme,
-		func(b harness) { b.UI.ChooseRules(nil) },
-	)
-
-	suite.TakeScreenshot(t, "deliveries-phone", fake, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, showDeliveries)
-	suite.TakeScreenshot(
-		t,
-		"register-200-dark",
-		fake,
-		desktest.WideWindowSize,
-		i18n.Vietnamese,
-		theme.Options{Mode: theme.Dark, Scale: 2},
-		showRegister,
-	)
-
-	suite.TakeScreenshot(t, "lan", fake, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showFailedLAN)
+	hash := r.State().Contents[apptest.ReportItem].Documents[0].LatestVersion().Hash
+	apptest.Fetch(r, apptest.ViceChair, protocol.GetDocument.At(apptest.MeetingID, string(apptest.ReportItem), hash).Flag("handling", true))
+	r.Open(apptest.Chair).Go(route.DocumentInAgenda{Meeting: apptest.MeetingID, Item: apptest.ReportItem, Document: apptest.Report})
+	setRules(r, meeting.Handling{Watermark: true, NoOffline: true, Recall: meeting.RecallNow})
 }
 
-func TestPagesFitSmallPhone(t *testing.T) {
-	suite.AssertFitsPhone(t, map[string]func(harness){
-		"rules":      showRules,
-		"deliveries": showDeliveries,
-		"register":   showRegister,
-		"LAN":        showFailedLAN,
+func TestDeliveriesShowWhichDevicesHaveDeletedARecalledDocument(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		deliverAndRecall(r)
+		w := r.Open(apptest.Secretary, apptest.Size(360, 640))
+		openForReport(w, "handling.deliveries")
+		w.ExpectText(i18n.T("handling.confirmed", 1, 2), i18n.T("handling.unconfirmed"), i18n.T("handling.downloaded"))
+		w.ExpectSnapshot("deliveries-phone")
+
+		w = r.Open(apptest.Secretary)
+		w.CheckLayouts("deliveries", func() { openForReport(w, "handling.deliveries") })
+	})
+}
+
+func TestDeclareIndependentLANAndSeeItsProblems(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Secretary)
+		w.Go(lanPage)
+		w.Tap("Khai báo mạng độc lập")
+		w.Tap("Xác nhận")
+		w.ExpectText(i18n.T("handling.lan_on"))
+
+		r.NetworkProblems.Store([]string{protocol.LANDefaultRoute, protocol.LANInterfaces})
+		w.Tap(i18n.T("server_status.check_again"))
+		w.ExpectText(i18n.T("handling.lan_failed"), i18n.T("handling.lan_default_route"), i18n.T("handling.lan_interfaces"))
+		w.CheckLayouts("lan", func() { w.Go(lanPage) })
+	})
+}
+
+func TestLayoutsOfTheRulesAndTheRegister(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.DraftMeeting()
+		declareLAN(r)
+		setRules(r, meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallAfterItem})
+
+		w := r.Open(apptest.Secretary)
+		w.CheckLayouts("rules", func() { openForReport(w, "handling.title") })
+		w.CheckLayouts("new-files", func() { openRulesForNewFiles(w) })
+
+		setRules(r, meeting.Handling{Recall: meeting.RecallAfterItem, Grade: meeting.GradeSecret}.WithImpliedRules())
+		r.Do(apptest.Secretary, meeting.Publish{})
+		r.Open(apptest.Chair).Go(route.DocumentInAgenda{Meeting: apptest.MeetingID, Item: apptest.ReportItem, Document: apptest.Report})
+		setRules(r, meeting.Handling{Recall: meeting.RecallNow, Grade: meeting.GradeSecret}.WithImpliedRules())
+
+		w = r.Open(apptest.Secretary)
+		w.CheckLayouts("register", func() { openForReport(w, "handling.register") })
+		w.ExpectText(i18n.T("handling.recipients", "Trần Thu Vân, Đỗ Khắc Tường"), i18n.T("handling.recalled"))
 	})
 }
