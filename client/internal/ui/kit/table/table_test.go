@@ -178,20 +178,29 @@ func TestBuildsOnlyRowsNearViewport(t *testing.T) {
 	}
 }
 
-func TestScreenshots(t *testing.T) {
+func TestSnapshots(t *testing.T) {
+	uitest.RequireScreenshots(t)
 	for name, size := range map[string]fyne.Size{"columns": desktopSize, "stacked": fyne.NewSize(360, 640)} {
-		uitest.AssertScreenshot(
-			t,
-			name,
-			i18n.Vietnamese,
-			theme.Options{},
-			size,
-			func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-				f := newFixture(t, o, size, 5)
-				f.SetSelection("2")
-				return f.screen
-			},
-		)
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t, theme.Options{}, size, 5)
+			f.SetSelection("2")
+			uitest.AssertSnapshot(t, name, f.screen, nil)
+			uitest.AssertSurvivesRendererDrop(t, f.screen)
+		})
+	}
+}
+
+func TestLayouts(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	for _, d := range uitest.Devices {
+		t.Run(d.String(), func(t *testing.T) {
+			i18n.SetLanguage(d.Language)
+			defer i18n.SetLanguage(i18n.Vietnamese)
+
+			f := newFixture(t, theme.Options{Scale: d.Scale}, d.Sizes[0], 5)
+			f.SetSelection("2")
+			d.CheckLayout(t, f.screen, nil)
+		})
 	}
 }
 
