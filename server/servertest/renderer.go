@@ -137,6 +137,9 @@ func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 	if err != nil {
 		return document.Info{}, err
 	}
+	if p, ok := parseTextPDF(title); ok {
+		return p.info(), nil
+	}
 
 	info := document.Info{
 		Title:         title,
@@ -253,6 +256,9 @@ func (Renderer) Draw(_ context.Context, file string, page, width int, tile docum
 	if err != nil {
 		return document.Image{}, err
 	}
+	if p, ok := parseTextPDF(title); ok {
+		return p.draw(page, width, tile)
+	}
 	if strings.HasPrefix(title, TitlePrefixLimitedZoom) && width > protocol.TileWidthXL {
 		return document.Image{}, document.Refuse(document.CodeBadRequest, "width %d", width)
 	}
@@ -315,6 +321,9 @@ func (Renderer) Text(_ context.Context, file string, page int) (document.Text, e
 	if err != nil {
 		return document.Text{}, err
 	}
+	if p, ok := parseTextPDF(title); ok {
+		return p.text(page), nil
+	}
 	if strings.HasPrefix(title, TitlePrefixNoText) {
 		return document.Text{}, nil
 	}
@@ -334,10 +343,16 @@ func (Renderer) Text(_ context.Context, file string, page int) (document.Text, e
 // RecognizedText is the text that recognition finds on every scanned page.
 const RecognizedText = "ngân sách nhà nước"
 
+// IllegibleText, as Room.OCRText, makes recognition report writing that it cannot read.
+const IllegibleText = "(illegible)"
+
 // recognizer implements document.Recognizer.
 type recognizer struct{ text string }
 
 func (r recognizer) Recognize(context.Context, document.Size, func(int) (document.Image, error)) ([]document.Line, error) {
+	if r.text == IllegibleText {
+		return nil, document.ErrIllegible
+	}
 	return []document.Line{{Words: []document.Word{{Text: r.text, Box: document.Box{X: 72, Y: 72, W: 100, H: 12}}}}}, nil
 }
 
