@@ -87,6 +87,9 @@ func describeDrawnObjects(c fyne.Canvas) (out []string) {
 		case *canvas.Text:
 			look = fmt.Sprintf("%q %v %v %v", o.Text, o.Color, o.TextSize, o.TextStyle)
 		case *canvas.Rectangle:
+			if o.Size().IsZero() {
+				return // draws nothing
+			}
 			look = fmt.Sprint(o.FillColor, o.StrokeColor, o.StrokeWidth, o.CornerRadius)
 		case *canvas.Circle:
 			look = fmt.Sprint(o.FillColor, o.StrokeColor, o.StrokeWidth)
