@@ -120,13 +120,16 @@ func (r *Page) Model() any {
 
 // visiblePartOf returns v without the values whose changes need no redraw.
 func visiblePartOf(v reader.View) reader.View {
-	v.Status = agenda.Status{ConnState: v.Status.ConnState, PendingCommands: v.Status.PendingCommands}
+	v.Status = agenda.Status{ConnState: v.Status.ConnState}
 	v.ItemRow.UsedTime = 0
 	v.ItemRow.ExceedsPlannedTime = false
 	v.Viewport = nil
 	v.Waiting = agenda.WaitingForChair{}
 	v.ItemRow.Documents = nil
 	v.Document.Progress = session.DownloadProgress{}
+	v.Document.PresentedPage = 0
+	v.Document.LastReadPage = 0
+	v.Document.LastReadVersion = 0
 	return v
 }
 
