@@ -85,6 +85,7 @@ func (h *inputHandler) Back() bool {
 // handleTapAt handles taps on notes and links, and moves the projected region when the presenter taps outside it. It returns
 // false for other taps.
 func (h *inputHandler) handleTapAt(x, y float32) bool {
+	h.shell.Window.Canvas().Unfocus() // the tap has focused the page view, which would keep the reader's keys
 	h.window.noteTouch()
 	if !h.position.current().IsReadOnly && h.notes.handleTap(float64(x), float64(y)) {
 		return true

@@ -263,7 +263,6 @@ func newPageWith(env shell.Env, o display.ReaderOptions) *Page {
 		ink.showOnAdjacentPages()
 	}
 	view.OnPageTurn = input.handlePageTurn
-	view.OnTapped = env.Shell.Window.Canvas().Unfocus
 	view.OnViewportMoved = input.handleScrollOrZoom
 
 	return r
