@@ -7,11 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"fyne.io/fyne/v2/test"
 	"golang.org/x/sys/unix"
-
-	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/uitest/screentest"
 )
 
 // frameDuration is the time budget of one frame at 60 Hz.
@@ -34,33 +30,14 @@ func BenchmarkThumbsScroll(b *testing.B) {
 			runtime.LockOSThread()
 			defer runtime.UnlockOSThread()
 
-			app := test.NewApp()
-			b.Cleanup(app.Quit)
-			queue := make(chan func(), 1<<16)
-			b.Cleanup(mainthread.ReplaceRunner(func(f func()) { queue <- f }))
-			w := test.NewWindow(nil)
-			w.Resize(screentest.TabletSize)
-			f := screentest.SignedInFake()
-			f.Doc.PageCount = pages
-			f.ReaderView.PageCount = pages
-			s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
-			b.Cleanup(s.Close)
-
-			g := openGrid(b, s)
+			g := showGrid(b, pages)
 			var all []time.Duration
 			saved := 0
 			for b.Loop() {
 				for offset := float32(0); offset < 40*float32(pages) && len(all) < 4000; offset += 60 {
 					began := threadCPUTime(b)
 					g.ScrollToOffset(offset)
-					for done := false; !done; {
-						select {
-						case f := <-queue:
-							f()
-						default:
-							done = true
-						}
-					}
+					g.runQueuedWork()
 
 					all = append(all, threadCPUTime(b)-began)
 					saved = max(saved, len(g.imagesByPage))

@@ -1,6 +1,8 @@
 package thumbgrid
 
 import (
+	"context"
+	"image"
 	"slices"
 	"testing"
 	"time"
@@ -8,36 +10,56 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
 )
 
-func openReaderWithLongDocument(t *testing.T, pages int) (*screentest.Harness, *Grid) {
-	f := screentest.SignedInFake()
-	f.Doc.PageCount = pages
-	f.ReaderView.PageCount = pages
-	f.ReaderView.Page = 500
-	f.ReaderView.Position.Place.Page = 500
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	return s, openGrid(t, s)
+// blankDocument has empty A4 pages. The grid uses no other method of display.Document.
+type blankDocument struct {
+	display.Document
+	pages int
 }
 
-// openGrid opens the reader's pages panel and returns its grid.
-func openGrid(t testing.TB, s *screentest.Harness) *Grid {
-	s.OpenReader("m")
-	s.TypeText("g")
-	cells := screentest.FindAll[*thumbnailCell](s)
-	if len(cells) == 0 {
-		t.Fatal("the pages panel has no thumbnails")
+func (d blankDocument) Pages() int { return d.pages }
+
+func (blankDocument) PageSize(int) (width, height float32) { return 595, 842 }
+
+func (blankDocument) PageImage(ctx context.Context, _, width int) (*image.RGBA, error) {
+	return image.NewRGBA(image.Rect(0, 0, width, width*842/595)), ctx.Err()
+}
+
+// testGrid is a grid in a window of the size of the reader's panel. The test's goroutine acts as the main goroutine.
+type testGrid struct {
+	*Grid
+	openedPages []int
+	mainQueue   chan func()
+}
+
+// showGrid shows a grid whose current page is 500.
+func showGrid(t testing.TB, pages int) *testGrid {
+	uitest.App(theme.Options{})
+	g := &testGrid{mainQueue: make(chan func(), 1<<16)}
+	t.Cleanup(mainthread.ReplaceRunner(func(f func()) { g.mainQueue <- f }))
+
+	g.Grid = New(blankDocument{pages: pages}, 500, func(page int) { g.openedPages = append(g.openedPages, page) })
+	t.Cleanup(g.Close)
+
+	w := test.NewTempWindow(t, g.GridWrap)
+	w.Resize(fyne.NewSize(340, 640))
+	return g
+}
+
+func (g *testGrid) runQueuedWork() {
+	for len(g.mainQueue) > 0 {
+		(<-g.mainQueue)()
 	}
-	return cells[0].grid
 }
 
 // Only visible cells exist, and memory stays bounded while scrolling through a long document.
 func TestThumbnailsOfAThousandPages(t *testing.T) {
-	s, g := openReaderWithLongDocument(t, 1000)
+	g := showGrid(t, 1000)
 	if g.cellsByPage[500] == nil {
 		g.ScrollTo(499)
 	}
@@ -46,7 +68,7 @@ func TestThumbnailsOfAThousandPages(t *testing.T) {
 	for offset := float32(0); offset < 60_000; offset += 400 {
 		g.ScrollToOffset(offset)
 		limit = max(limit, len(g.cellsByPage))
-		s.RunQueuedWork()
+		g.runQueuedWork()
 		if len(g.imagesByPage) > maxCachedThumbnails || len(g.recentlyUsedPages) > maxCachedThumbnails {
 			t.Fatalf("%d thumbnails are cached", len(g.imagesByPage))
 		}
@@ -85,12 +107,13 @@ func TestThumbnailsOfAThousandPages(t *testing.T) {
 			t.Fatalf("%d visible thumbnails never loaded", missing)
 		}
 
-		s.RunOneQueuedFunc(30 * time.Millisecond)
+		time.Sleep(time.Millisecond)
+		g.runQueuedWork()
 	}
 }
 
 func TestTapOnThumbnailOpensPage(t *testing.T) {
-	s, g := openReaderWithLongDocument(t, 1000)
+	g := showGrid(t, 1000)
 	g.ScrollTo(41)
 
 	place := g.cellsByPage[42]
@@ -106,12 +129,11 @@ func TestTapOnThumbnailOpensPage(t *testing.T) {
 
 	place = g.cellsByPage[45]
 	place.Tapped(nil)
-	if !s.HasRecordedCommand("page 45") {
-		t.Errorf("commands: %v", s.Fake.RecordedCommands)
+	if !slices.Equal(g.openedPages, []int{45}) {
+		t.Errorf("opened the pages %v", g.openedPages)
 	}
 
-	s.Fake.ReaderView.Page = 900
-	s.Update()
+	g.SetCurrent(900)
 	if g.currentPage != 900 || g.cellsByPage[900] == nil {
 		t.Errorf("the current page is %d, or is not in view", g.currentPage)
 	}
@@ -120,12 +142,11 @@ func TestTapOnThumbnailOpensPage(t *testing.T) {
 // Only annotated pages show the annotation badge. This stays true after the annotations change and when a cell is
 // reused for another page.
 func TestThumbnailsMarkAnnotatedPages(t *testing.T) {
-	s, g := openReaderWithLongDocument(t, 1000)
+	g := showGrid(t, 1000)
 	g.ScrollTo(499)
 	check := func(written ...int) {
 		t.Helper()
-		s.Fake.InkView.AnnotatedPages = written
-		s.Update()
+		g.SetBadges(written, nil)
 
 		seen := 0
 		for page, place := range g.cellsByPage {
@@ -158,8 +179,7 @@ func TestThumbnailsMarkAnnotatedPages(t *testing.T) {
 func BenchmarkThumbs(b *testing.B) {
 	uitest.App(theme.Options{})
 	b.Cleanup(mainthread.ReplaceRunner(func(func()) {}))
-	doc := &screentest.FakeDocument{PageCount: 1000}
-	g := New(doc, 1, func(int) {})
+	g := New(blankDocument{pages: 1000}, 1, func(int) {})
 	b.Cleanup(g.Close)
 	w := test.NewWindow(g.GridWrap)
 	w.Resize(fyne.NewSize(340, 640))
@@ -177,15 +197,12 @@ func BenchmarkThumbs(b *testing.B) {
 }
 
 func TestSpaceOpensTheFocusedThumbnail(t *testing.T) {
-	_, g := openReaderWithLongDocument(t, 1000)
-	var opened []int
-	g.goToPage = func(page int) { opened = append(opened, page) }
-
+	g := showGrid(t, 1000)
 	for _, key := range []fyne.KeyName{fyne.KeyRight, fyne.KeySpace, fyne.KeySpace} {
 		g.TypedKey(&fyne.KeyEvent{Name: key})
 	}
 
-	if !slices.Equal(opened, []int{2, 2}) {
-		t.Errorf("opened the pages %v", opened)
+	if !slices.Equal(g.openedPages, []int{2, 2}) {
+		t.Errorf("opened the pages %v", g.openedPages)
 	}
 }
