@@ -1,38 +1,34 @@
-package notescreen
+package notescreen_test
 
 import (
+	"fmt"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/office/library"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/reader/annotations"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/pageview"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/server/servertest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/notesummary"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
-
-func stroke(id string, tool ink.Tool, xy ...float64) ink.Stroke {
-	var points []ink.Point
-	for p := range slices.Chunk(xy, 2) {
-		points = append(points, ink.Point{X: p[0], Y: p[1]})
-	}
-	packed, _ := ink.Pack(points, false)
-	return ink.Stroke{ID: id, Tool: tool, Width: 1, Ink: packed}
-}
-
-func notedPage(number int, strokes ...ink.Stroke) notesummary.Page {
-	return notesummary.Page{PageRef: meeting.PageRef{Document: "d1", Version: 1, Page: number}, Hash: "h", Strokes: strokes}
-}
 
 const (
 	quoted  = "Thu tiền sử dụng đất ước đạt 6.890 tỷ đồng"
@@ -40,198 +36,270 @@ const (
 	speech  = "Đề nghị bố trí thêm vốn sửa chữa 12 trạm y tế xã."
 )
 
-var scribble = stroke("pen", ink.Pen, 610, 500, 630, 540, 650, 500, 670, 540, 720, 510)
+var notesPanel = route.Notes{Meeting: apptest.MeetingID}
 
-func sampleFake() *screentest.Fake {
-	f := screentest.SignedInFake()
-	note := stroke("note", ink.Note, 600, 400, 780, 450)
-	old := notedPage(5)
-	f.Doc.PageText = screentest.PageWithText(quoted)
+// proposal returns six pages. Page 2 has the quoted text, and page 5 is about topic.
+func proposal(topic string) servertest.TextPDF {
+	content := servertest.PDFAbout("thu chi vay von " + topic + " dat")
+	content.Pages[1].Lines = append(content.Pages[1].Lines, servertest.Line{X: 85, Y: 400, Text: quoted})
+	return content
+}
+
+func newScribble() ink.Stroke {
+	return apptest.NewStroke(ink.Pen, 610, 500, 630, 540, 650, 500, 670, 540, 720, 510)
+}
+
+func newComment() ink.Stroke {
+	note := apptest.NewStroke(ink.Note, 600, 400, 780, 450)
 	note.Text = comment
-	note.AttachedTo = "mark"
-	old.IsBookmarked = true
-	old.IsOnOldVersion = true
-	pages := []notesummary.Page{notedPage(2, stroke("mark", ink.TextHighlight, 85, 400, 200, 414), note, scribble), old}
-
-	f.NoteSummary = annotations.Summary{IsLoaded: true, OffersSpeakingNotes: true, Items: []notesummary.Item{{
-		ID:           "i2",
-		Number:       "2",
-		Title:        "Dự toán ngân sách năm 2027",
-		SpeakingNote: speech,
-		Documents:    []notesummary.Document{{Title: "Tờ trình 12/TTr-STC", Pages: pages}},
-	}}}
-
-	f.Library.NotesByOffset = map[int]library.NoteList{0: batch(0, "Phiên họp thường kỳ tháng 11")}
-	return f
+	return note
 }
 
-func batch(next int, titles ...string) (out library.NoteList) {
-	out.Next = next
-	for _, title := range titles {
-		out.Meetings = append(out.Meetings, protocol.MeetingNotes{Meeting: protocol.MeetingSummary{ID: title, Title: title}, Pages: 2})
-	}
-	return out
+// openWithNotes opens the sitting for the Member, who has a speaking note, and on page 2 a highlight with a comment, and handwriting.
+func openWithNotes(r *apptest.Room) *apptest.Window {
+	r.OpenSittingOn(proposal("thue"), 6)
+	w := r.Open(apptest.Member)
+
+	highlight := apptest.NewStroke(ink.TextHighlight, 85, 400, 320, 416)
+	note := newComment()
+	note.AttachedTo = highlight.ID
+	r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, apptest.BudgetItem, speech))
+	w.Annotate(apptest.ProposalPage(1, 2), highlight, note, newScribble())
+
+	return w
 }
 
-func start(t *testing.T, f *screentest.Fake) *screentest.Harness {
-	return screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-}
-
-func finishLoading(s *screentest.Harness, l *list) *list {
-	for s.Update(); l.isLoadingText || l.pictures.isBusy; {
-		if !s.RunOneQueuedFunc(time.Minute) {
-			s.T.Fatal("loading does not end")
-		}
-	}
-	return l
-}
-
-func openPanel(s *screentest.Harness) *list {
-	screentest.ScreensOf[*Area](s).Open("m")
-	return finishLoading(s, s.TopView().(*panel).list)
-}
-
-func openAll(s *screentest.Harness) {
-	s.OpenPlace(shell.PlaceNotes)
-	s.RunQueuedWork()
-	for _, l := range s.TopView().(*allPage).opened {
-		finishLoading(s, l)
+func expectReaderAt(w *apptest.Window, title string, page int) {
+	w.T.Helper()
+	views := apptest.FindAll[*pageview.PageView](w)
+	if got := w.Shell.TopView().Title(); !strings.HasPrefix(got, title) || len(views) != 1 || views[0].Page() != page {
+		w.T.Errorf("want page %d of %q, but %q is open: %q", page, title, got, w.Texts())
 	}
 }
 
-func cases() []screentest.Case {
-	vi := screentest.VietnameseOptions(1)
-	open := func(s *screentest.Harness) { openPanel(s) }
-	vi.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
-	dark := vi
-	dark.Preferences.Mode = theme.Dark
+func TestLayouts(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openWithNotes(r)
+		r.Must(w.Controller.Reader.ToggleBookmark(apptest.MeetingID, apptest.ProposalPage(1, 5)))
+		r.ReplaceProposal(proposal("luong"))
 
-	return []screentest.Case{
-		{"panel", sampleFake, vi, screentest.TabletSize, open},
-		{"phone-dark", sampleFake, dark, screentest.PhoneSize, open},
-		{"all", sampleFake, vi, screentest.TabletSize, openAll},
-	}
+		w.Go(notesPanel)
+		w.ExpectText(quoted, i18n.T("summary.old_version", 1))
+		w.ExpectSnapshot("panel")
+
+		w.CheckLayouts("notes-panel", func() { w.Go(notesPanel) })
+		w.CheckLayouts("notes-all", func() { w.OpenPlace(shell.PlaceNotes) })
+		w.ExpectText(apptest.MeetingTitle, speech, quoted, comment)
+	})
 }
-
-func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, cases()) }
-
-func TestNothingIsClipped(t *testing.T) { screentest.AssertNotClipped(t, cases()[1:]) }
 
 func TestEntryOpensItsPlaceInTheOpenReader(t *testing.T) {
-	s := start(t, sampleFake())
-	s.OpenReader("m")
-	reader := s.TopView()
-	openPanel(s)
-	s.Tap(quoted)
-	if s.TopView() != reader || !s.HasRecordedCommand("document i2 d1 1 2") {
-		t.Errorf("opened %s after %q", s.TopViewTypeName(), s.Fake.RecordedCommands)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openWithNotes(r)
+		w.Go(route.Reader{Meeting: apptest.MeetingID})
+		pageCount := w.PageCount()
+
+		w.TapInMenu(i18n.T("ink.my_notes"))
+		w.Tap(quoted)
+		expectReaderAt(w, apptest.ProposalTitle, 2)
+		if w.PageCount() != pageCount {
+			r.T.Errorf("%d pages are open, want %d", w.PageCount(), pageCount)
+		}
+	})
 }
 
 func TestEntryOnTheMinutesOpensThemUnlessTheyWereReplaced(t *testing.T) {
-	for _, isReplaced := range []bool{false, true} {
-		f := sampleFake()
-		d := &f.NoteSummary.Items[0].Documents[0]
-		d.IsFile, d.IsReplaced = true, isReplaced
-		s := start(t, f)
-		openPanel(s)
-		panel := s.TopView()
-		s.Tap(comment)
-		if (s.TopView() == panel) != isReplaced || s.HasRecordedCommand("document i2 d1 1 2") {
-			t.Errorf("replaced %v: opened %s after %q", isReplaced, s.TopViewTypeName(), s.Fake.RecordedCommands)
+	apptest.Run(t, func(r *apptest.Room) {
+		submitMinutes := func() protocol.OfficialStatus {
+			request := protocol.SubmitOfficial{Version: 1, CommentsUntil: r.Now().Add(time.Hour)}
+			return apptest.Fetch(r, apptest.Secretary, protocol.SubmitForApproval.With(request, apptest.MeetingID, string(official.Minutes)))
 		}
-	}
+
+		r.OpenSitting()
+		r.Do(apptest.Chair, meeting.Close{})
+		hash := submitMinutes().Document.Versions[0].LatestFile().Hash
+
+		w := r.Open(apptest.Member)
+		w.Go(route.Meeting{ID: apptest.MeetingID})
+		file := session.DocumentRef{Meeting: apptest.MeetingID, Item: meeting.OfficialRef{Type: official.Minutes}.RouteItem(), Hash: hash}
+		w.Annotate(reader.File{DocumentRef: file}.View(1).Position, newComment())
+
+		w.Go(notesPanel)
+		w.Tap(comment)
+		expectReaderAt(w, "Biên bản", 1)
+		w.Back()
+
+		r.Do(apptest.Secretary, meeting.RecordConclusion{Item: apptest.ReportItem, Text: "Thống nhất báo cáo."})
+		submitMinutes()
+		w.Tap(comment)
+		w.ExpectText(comment, i18n.T("summary.replaced"))
+		if got := w.Shell.TopView().Title(); got != i18n.T("ink.my_notes") {
+			r.T.Errorf("a note on replaced minutes opens %q", got)
+		}
+	})
 }
 
 func TestQuotesVanishWhenADocumentBecomesConfidential(t *testing.T) {
-	s := start(t, sampleFake())
-	l := openPanel(s)
-	s.Fake.NoteSummary = sampleFake().NoteSummary
-	s.Fake.NoteSummary.Items[0].Documents[0].IsConfidential = true
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openWithNotes(r)
+		w.Go(notesPanel)
+		w.ExpectText(quoted)
 
-	for _, p := range finishLoading(s, l).pages {
-		if p.doc != nil || s.ShowsText(quoted) || !s.ShowsText(comment) {
-			t.Error("the list must show the user's own words, and nothing of the document")
-		}
-	}
+		r.SetProposalHandling(meeting.Handling{Watermark: true})
+		w.ExpectText(comment, i18n.T("summary.confidential"))
+		w.ExpectNoText(quoted)
+	})
 }
 
 func TestOwnWritingIsShownWithoutTheDocument(t *testing.T) {
-	f := sampleFake()
-	f.Doc = nil
-	f.DocumentLoadErr = device.NewError("network")
-	s := start(t, f)
-	openPanel(s)
-	if !s.ShowsText(comment) || !s.ShowsText(i18n.T("summary.not_loaded")) {
-		t.Error("the note or the reason is missing")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.Intercept(protocol.GetDocumentInfo, apptest.ResetConnection)
+		w := openWithNotes(r)
+		w.Go(notesPanel)
+		w.ExpectText(comment, i18n.T("summary.not_loaded"))
+	})
 }
 
 func TestOnlyPicturesNearTheViewportAreKept(t *testing.T) {
-	f := sampleFake()
-	d := &f.NoteSummary.Items[0].Documents[0]
-	d.Pages = nil
-	for n := range 2 * pagesPerStep {
-		d.Pages = append(d.Pages, notedPage(n+1, scribble, stroke("top", ink.Line, 9, 9, 9, 200), stroke("end", ink.Line, 9, 600, 9, 800)))
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		const pageCount = 32 // more than are listed at first
+		r.OpenSittingOn(servertest.TextPDF{Pages: slices.Repeat([]servertest.Page{servertest.PageAbout("thu")}, pageCount)}, 1)
+		w := r.Open(apptest.Member)
+		for page := 1; page <= pageCount; page++ {
+			w.Annotate(apptest.ProposalPage(1, page), apptest.NewStroke(ink.Line, 9, 9, 9, 300))
+		}
 
-	s := start(t, f)
-	l := openPanel(s)
-	s.Tap(i18n.T("library.more_notes"))
+		w.Go(notesPanel)
+		w.Tap(i18n.T("library.more_notes"))
+		expectPictures := func(first, last bool) {
+			r.T.Helper()
+			all := apptest.FindAll[*canvas.Image](w)
+			if len(all) != pageCount {
+				r.T.Fatalf("%d pictures", len(all))
+			}
+			if hasFirst, hasLast := all[0].Image != nil, all[pageCount-1].Image != nil; hasFirst != first || hasLast != last {
+				r.T.Errorf("the first picture is loaded: %t, and the last: %t", hasFirst, hasLast)
+			}
+		}
+		expectPictures(true, false)
 
-	hasPicture := func(n int) bool {
-		return finishLoading(s, l).pages[pageKey{item: "i2", at: notedPage(n).PageRef}].entries[0].picture.Image != nil
-	}
-	if !hasPicture(1) || hasPicture(len(d.Pages)) {
-		t.Error("wrong pictures at the top")
-	}
-
-	l.pictures.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -1e6)})
-	if hasPicture(1) || !hasPicture(len(d.Pages)) {
-		t.Error("wrong pictures at the end")
-	}
+		scrolls := apptest.FindAll[*widget.Scroll](w)
+		w.Act(func() { scrolls[len(scrolls)-1].Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -1e6)}) })
+		expectPictures(false, true)
+	})
 }
 
 func TestMeetingsAreLoadedInBatchesAndOpenedOnDemand(t *testing.T) {
-	f := sampleFake()
-	f.Library.NotesByOffset = map[int]library.NoteList{0: batch(5, "a", "b", "c"), 5: batch(0, "older")}
-	s := start(t, f)
-	openAll(s)
-	s.Tap(i18n.T("library.more_notes"))
-	s.RunQueuedWork()
-	if s.ShowsText(i18n.T("library.more_notes")) || s.HasRecordedCommand("open older") {
-		t.Error("the second batch must be the last one, and not opened")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		hash := r.Upload(apptest.Secretary, "plan.pdf", servertest.PDFAbout("quy").Bytes())
+		attach := meeting.AttachDocument{Item: "item", Document: "plan", Title: "Quy hoạch chung", Hash: hash, Name: "plan.pdf"}
+		writer := r.Device(apptest.Secretary)
+		for i := range protocol.NotedMeetingsPerResponse + 1 {
+			id := fmt.Sprint("m", i)
+			starts := apptest.StartTime.AddDate(0, 0, 7+i).UTC()
+			r.DoIn(id, apptest.Secretary,
+				meeting.Create{Description: meeting.Description{Title: "Phiên họp " + id, Starts: starts, Ends: starts.Add(time.Hour)}},
+				meeting.AddItem{ID: "item", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Quy hoạch"}},
+				attach,
+			)
 
-	s.Tap("older")
-	s.Tap(quoted)
-	if s.TopViewTypeName() != "*readerscreen.Page" {
-		t.Errorf("a note opened %s", s.TopViewTypeName())
-	}
+			writer.Device.OpenMeeting(id)
+			r.Wait(apptest.ActionTime)
+			note := newComment()
+			note.Text = "Ghi chú " + id + "."
+			to := annotations.StrokeDestination{Layer: meeting.LayerID{Item: "item", Document: "plan"}, Version: 1, Page: 1}
+			r.Must(writer.Annotations.AddStroke(id, to, note))
+			r.Wait(apptest.ActionTime)
+			writer.Device.LeaveMeeting(id)
+		}
 
-	s.OpenPlace(shell.PlaceHome)
-	if !s.HasRecordedCommand("leave older") {
-		t.Error("the meeting stays open")
-	}
+		second := apptest.Fetch(r, apptest.Secretary, protocol.ListNotes.At().Number("from", protocol.NotedMeetingsPerResponse))
+		last := second.Meetings[len(second.Meetings)-1].Meeting
+		title := display.JoinWithDots(last.Title, last.Starts.Local().Format("02/01/2006"))
+
+		w := r.Open(apptest.Secretary)
+		isOpen := func() bool { return w.Controller.Device.CurrentLogin().IsMeetingDisplayed(last.ID) }
+		w.OpenPlace(shell.PlaceNotes)
+		w.ExpectNoText(title)
+
+		w.Tap(i18n.T("library.more_notes"))
+		w.ExpectNoText(i18n.T("library.more_notes"))
+		if isOpen() {
+			r.T.Error("a meeting of the second batch is opened without a tap")
+		}
+
+		w.Tap(title)
+		w.Tap("Ghi chú " + last.ID + ".")
+		expectReaderAt(w, "Quy hoạch chung", 1)
+
+		w.OpenPlace(shell.PlaceHome)
+		if isOpen() {
+			r.T.Error("the meeting stays open")
+		}
+	})
 }
 
 func TestSpeakingNoteKeepsItsDraft(t *testing.T) {
 	uitest.RequireDesktop(t)
-	s := start(t, sampleFake())
-	s.OpenAgenda("m")
-	s.Tap(i18n.T("summary.speaking"))
-	s.TapDialogButton(i18n.T("common.save"))
-	if s.HasRecordedCommand(`speaking note i2 "` + speech + `"`) {
-		t.Error("an unchanged note was sent")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openWithNotes(r)
+		expectOnServer := func(want string) {
+			r.T.Helper()
+			own, err := r.Services().Notes.Notes(t.Context(), apptest.Member, apptest.MeetingID)
+			if got := own.SpeakingNote(apptest.BudgetItem); got != want || err != nil {
+				r.T.Errorf("the server has %q, want %q; error: %v", got, want, err)
+			}
+		}
 
-	s.Tap(i18n.T("summary.speaking"))
-	s.TypeText(" Hết.")
-	s.TapDialogButton(i18n.T("common.cancel"))
-	openPanel(s)
-	s.Tap(speech)
-	s.TapDialogButton(i18n.T("common.save"))
-	if !s.HasRecordedCommand(`speaking note i2 "` + speech + ` Hết."`) {
-		t.Errorf("commands = %q", s.Fake.RecordedCommands)
-	}
+		// An unchanged note is not sent, because it would overwrite a newer one.
+		w.Tap(i18n.T("summary.speaking"))
+		w.Act(func() {
+			r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, apptest.BudgetItem, "Đề nghị mới."))
+		})
+		w.Tap(i18n.T("common.save"))
+		expectOnServer("Đề nghị mới.")
+
+		w.Tap(i18n.T("summary.speaking"))
+		w.Type(" Hết.")
+		w.Tap(i18n.T("common.cancel"))
+		w.Go(notesPanel)
+		w.Tap("Đề nghị mới.")
+		w.Tap(i18n.T("common.save"))
+		expectOnServer("Đề nghị mới. Hết.")
+	})
+}
+
+func TestExportOfAllDocumentsShowsItsProgressAndFailures(t *testing.T) {
+	uitest.RequireDesktop(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openWithNotes(r)
+		annex := agenda.Position{Item: apptest.BudgetItem, Place: meeting.PageRef{Document: apptest.Annex, Version: 1, Page: 1}}
+		w.Annotate(annex, newScribble())
+		w.Go(notesPanel)
+
+		// The second file takes the server a while, and the connection is lost meanwhile.
+		written := 0
+		r.BeforeAnnotate = func() {
+			written++
+			if written == 2 {
+				time.Sleep(3 * apptest.ActionTime)
+			}
+		}
+
+		folder := filepath.Dir(w.Desktop.Choose(apptest.File{Name: "other.txt"})[0])
+		w.Tap(i18n.T("ink.take_all"))
+		if b := w.Button(i18n.T("ink.taking_all", 2, 2)); b == nil || b.Enabled() {
+			r.T.Errorf("want a disabled button with the progress: %q", w.Texts())
+		}
+
+		r.Disconnect()
+		r.Wait(2 * apptest.ActionTime)
+		w.ExpectText(i18n.T("ink.taken_some", 1, 2, apptest.AnnexTitle, i18n.Refusal(session.CodeNetwork)))
+		if b := w.Button(i18n.T("ink.take_all")); b == nil || !b.Enabled() {
+			r.T.Errorf("the export cannot be started again: %q", w.Texts())
+		}
+		if saved, _ := filepath.Glob(filepath.Join(folder, "*.pdf")); len(saved) != 1 {
+			r.T.Errorf("the folder has %q", saved)
+		}
+	})
 }
