@@ -1,479 +1,363 @@
-package projectorscreen
+package projectorscreen_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
-	"phonghop/client/internal/feature/sitting/chair"
-	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/reader/pageview"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
-func TestProjectorShowsFullConclusion(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.ProjectorView.Mode = meeting.ProjectorConclusion
-	f.ProjectorView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
+const (
+	budgetItem  = apptest.BudgetItem
+	budgetTitle = "2. Dự toán ngân sách nhà nước năm 2027"
+	motion      = "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027"
+	conclusion  = "Ủy ban nhân dân thống nhất nội dung Tờ trình 112 về kế hoạch đầu tư công năm 2027, với tổng mức 1.250 tỷ đồng.\n" +
+		"Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân " +
+		"trước ngày 10/12/2026."
+)
 
-	see := func(change func(*chair.ProjectorView)) string {
-		change(&f.ProjectorView)
-		s := screentest.New(
-			t,
-			f,
-			shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
-			projectorSizes[0],
-		)
+// proposal returns eight pages of text between the usual margins.
+func proposal() servertest.TextPDF {
+	page := servertest.Page{}
+	for row := range 26 {
+		text := "Ủy ban nhân dân tỉnh kính trình Hội đồng nhân dân tỉnh xem xét, quyết định dự toán."
+		page.Lines = append(page.Lines, servertest.Line{X: 85, Y: 140 + 24*float64(row), Text: text})
+	}
+	return servertest.TextPDF{Pages: slices.Repeat([]servertest.Page{page}, 8)}
+}
 
-		var out []string
-		for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
-			out = append(out, x.Text)
+func openProjector(r *apptest.Room, options ...apptest.Option) *apptest.Window {
+	return r.Open(apptest.Projector, append(options, apptest.Size(1280, 720))...)
+}
+
+// run runs test in a sitting in which page 6 of the proposal is presented.
+func run(t *testing.T, test func(w *apptest.Window)) {
+	t.Helper()
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingOn(proposal(), 6)
+		test(openProjector(r))
+	})
+}
+
+// expectOnScreen is like ExpectText, but does not count what is clipped: the projector cannot scroll.
+func expectOnScreen(w *apptest.Window, texts ...string) {
+	w.T.Helper()
+	visible := uitest.VisibleElements(w.Canvas)
+	for _, text := range texts {
+		if !slices.ContainsFunc(visible, func(e uitest.Element) bool { return strings.Contains(e.Text, text) }) {
+			w.T.Errorf("%q is not on the screen: %q", text, w.Texts())
 		}
+	}
+}
 
-		return strings.Join(out, " ")
+func show(r *apptest.Room, view meeting.ProjectorView) {
+	r.Do(apptest.Chair, meeting.SetProjectorView{Show: view})
+}
+
+// openVote opens a vote on the motion, in which two members approve and one does not.
+func openVote(r *apptest.Room) {
+	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	plan.Question = motion
+	r.Do(apptest.Chair, meeting.PrepareVote{Item: budgetItem, Vote: "v", Plan: plan}, meeting.OpenVote{Item: budgetItem, Vote: "v"})
+	for i, person := range []meeting.PersonID{apptest.Chair, apptest.ViceChair, apptest.Reporter} {
+		r.Do(person, meeting.CastVote{Item: budgetItem, Vote: "v", Ballot: poll.Ballot{Marks: []int{i / 2}}})
+	}
+}
+
+func announceResult(r *apptest.Room) {
+	r.Do(apptest.Chair, meeting.CloseVote{Item: budgetItem, Vote: "v"})
+	r.Wait(5 * time.Second) // ballots may still be on their way
+	r.Do(apptest.Chair, meeting.AnnounceVote{Item: budgetItem, Vote: "v"})
+}
+
+func startRestrictedItem(r *apptest.Room) {
+	r.Do(apptest.Chair, meeting.SetItemState{Item: apptest.RestrictedItem, To: meeting.Running, Previous: meeting.Done})
+}
+
+// addMembers adds people to the room and to the meeting, and returns their names.
+func addMembers(r *apptest.Room, count int) (names []string) {
+	for i := range count {
+		p := roster.Person{
+			ID:       roster.PersonID(fmt.Sprint("p", i)),
+			Name:     fmt.Sprintf("Nguyễn Thị Hương %02d", i+1),
+			Position: "Giám đốc Sở Nội vụ",
+			Order:    10 + i,
+		}
+		r.AddPerson(p)
+		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(p.ID)}})
+		names = append(names, p.Name)
 	}
 
-	got := see(func(*chair.ProjectorView) {})
-	if !strings.Contains(got, "10/12/2026") || !strings.Contains(got, i18n.T("conclusion.open")) {
-		t.Errorf("%s", got)
-	}
+	return names
+}
 
-	if got := see(func(v *chair.ProjectorView) {
-		v.Item.Conclusion.ApprovedAt = screentest.SampleMeetingTime
-	}); !strings.Contains(got, i18n.T("conclusion.approved")) {
-		t.Errorf("approved: %s", got)
-	}
+// minLineHeightFraction is the minimum line height, as a fraction of the screen height, that is readable from eight metres.
+const minLineHeightFraction = 1.0 / 27
 
-	if got := see(func(v *chair.ProjectorView) { v.CurrentItemHidden = true }); strings.Contains(got, "10/12/2026") {
-		t.Errorf("restricted: %s", got)
+// expectReadable checks that the texts are shown, and that all text is whole and readable from the back of the room.
+func expectReadable(w *apptest.Window, texts ...string) {
+	w.T.Helper()
+	for _, size := range []fyne.Size{{Width: 3840, Height: 2160}, {Width: 1280, Height: 720}} {
+		w.Shell.Window.Resize(size)
+		w.Wait(0)
+		expectOnScreen(w, texts...)
+
+		for _, e := range uitest.VisibleElements(w.Canvas) {
+			if e.Kind == "line" && float32(e.H) < minLineHeightFraction*size.Height {
+				w.T.Errorf("%d of %.0f high: %q", e.H, size.Height, e.Text)
+			}
+		}
+		for _, problem := range uitest.LayoutProblems(w.Canvas) {
+			w.T.Errorf("%v: %s", size, problem)
+		}
+	}
+}
+
+func TestEveryStageOfAMeetingIsReadable(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
+		t.Run(string(language), func(t *testing.T) {
+			apptest.Run(t, func(r *apptest.Room) {
+				w := openProjector(r, func(s *apptest.Setup) { s.Preferences.Language = language })
+				expectReadable(w, "Phòng họp số 1", i18n.T("projector.join_help"), i18n.T("projector.code"))
+
+				r.PublishMeeting()
+				addMembers(r, 6)
+				expectReadable(w, apptest.MeetingTitle, "08:00 · Phòng họp A", i18n.T("projector.guests", 1), i18n.T("projector.join_help"))
+				expectEachName(w)
+
+				for _, person := range []meeting.PersonID{apptest.Chair, apptest.ViceChair, apptest.Reporter, apptest.Member} {
+					r.Do(person, meeting.RecordPresence{As: attendance.Present})
+				}
+				r.Do(apptest.Chair, meeting.OpenSitting{})
+				expectReadable(w, i18n.T("projector.next_item"), "1. Báo cáo tình hình kinh tế - xã hội tháng 11", budgetTitle)
+				w.ExpectNoText("Công tác cán bộ")
+
+				r.Do(apptest.Chair,
+					meeting.SetItemState{Item: budgetItem, To: meeting.Running},
+					meeting.GivePresenter{Item: budgetItem, To: apptest.Reporter},
+				)
+				r.AttachToBudgetItem(apptest.Proposal, apptest.ProposalTitle, proposal().Bytes())
+				r.PresentProposal(1, 6)
+				expectReadable(w, budgetTitle, i18n.T("presenter.is", "Lê Thu Hà"), i18n.T("projector.page", 6, 8))
+
+				r.Do(apptest.Chair, meeting.GiveFloor{Item: budgetItem, To: apptest.ViceChair})
+				expectReadable(w, i18n.T("projector.speaks", "Lưu Thị Hoài Ngân"))
+				r.Do(apptest.Chair, meeting.EndSpeech{Item: budgetItem, Person: apptest.ViceChair})
+
+				openVote(r)
+				expectReadable(w, motion, "3 / 4")
+				announceResult(r)
+				expectReadable(w, motion, "72/2025/QH15") // the rule of the result
+
+				r.Do(apptest.Secretary, meeting.RecordConclusion{Item: budgetItem, Text: conclusion})
+				show(r, meeting.ProjectorConclusion)
+				expectReadable(w, "10/12/2026", i18n.T("conclusion.open"))
+
+				startRestrictedItem(r)
+				expectReadable(w, i18n.T("state.restricted_now"))
+
+				resumesAt := r.Now().Truncate(time.Minute).Add(2 * time.Minute)
+				r.Do(apptest.Chair, meeting.PauseSitting{Until: resumesAt.UTC()})
+				expectReadable(w, i18n.T("projector.break"), resumesAt.Local().Format("15:04"))
+				r.Wait(2 * time.Minute)
+				expectReadable(w, i18n.T("projector.come_in"))
+
+				r.Do(apptest.Chair, meeting.Close{})
+				expectReadable(w, i18n.T("projector.closed"), i18n.T("projector.thanks"))
+			})
+		})
+	}
+}
+
+// expectEachName checks that a list of attendees that is too long for the screen shows its parts in turn.
+func expectEachName(w *apptest.Window) {
+	w.T.Helper()
+	missing := []string{"Đỗ Khắc Tường · Chủ tịch", "Nguyễn Thị Hương 06"}
+	for range 4 {
+		missing = slices.DeleteFunc(missing, w.Shows)
+		w.Wait(8 * time.Second)
+	}
+	if len(missing) > 0 {
+		w.T.Errorf("%q are never shown", missing)
 	}
 }
 
 // The projector cannot scroll, so content must fit completely or be omitted.
-func TestExtremeDataFitsProjector(t *testing.T) {
+func TestLongestTextsFit(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	for _, size := range []fyne.Size{
-		{Width: 1024, Height: 768},
-		{Width: 1280, Height: 720},
-		{Width: 1920, Height: 1080},
-		{Width: 3840, Height: 2160},
-		{Width: 720, Height: 1280},
-	} {
-		for name, change := range map[string]func(*chair.ProjectorView){
-			"page":    func(*chair.ProjectorView) {},
-			"welcome": func(v *chair.ProjectorView) { v.Phase = meeting.Published },
-			"item":    func(v *chair.ProjectorView) { v.Page = 0 },
-		} {
-			t.Run(fmt.Sprintf("%s %.0f", name, size.Width), func(t *testing.T) {
-				f := screentest.FakeWithExtremeData()
-				f.ProjectorView = screentest.SampleProjector()
-				f.ProjectorView.Title = screentest.LongTitle
-				f.ProjectorView.Item = f.MeetingView.Items[0]
-				f.ProjectorView.Document.Title = screentest.LongTitle
-				f.ProjectorView.PresenterName = screentest.LongName
-				f.ProjectorView.RoomName = screentest.LongName
-				change(&f.ProjectorView)
+	apptest.Run(t, func(r *apptest.Room) {
+		title := strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10))
+		name := strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
+		unit := string([]rune(title)[:roster.MaxUnit])
 
-				s := screentest.New(
-					t,
-					f,
-					shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
-					size,
-				)
+		r.ChangeRoster(roster.SetRoomName{Name: name})
+		r.AddPerson(roster.Person{ID: "long", Name: name})
+		r.PublishMeeting()
+		description := r.State().Description
+		description.Title = title
+		r.Do(apptest.Secretary,
+			meeting.Describe{Description: description},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "long"}},
+			meeting.ChangeItem{ID: budgetItem, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: title, Unit: unit, Reporter: "long"}},
+		)
 
-				s.Update()
-				for _, what := range uitest.LayoutProblems(s.Window.Canvas()) {
-					t.Error(what)
+		w := openProjector(r)
+		w.LowerResolution()
+		check := func(state string) {
+			for _, size := range [][2]float32{{1024, 768}, {1920, 1080}, {3840, 2160}, {720, 1280}, {1280, 720}} {
+				w.Shell.Window.Resize(fyne.NewSize(size[0], size[1]))
+				r.Wait(0)
+				for _, problem := range uitest.LayoutProblems(w.Canvas) {
+					w.T.Errorf("%s, %v: %s", state, size, problem)
 				}
-			})
+			}
 		}
-	}
+		check("welcome")
+
+		for _, person := range []meeting.PersonID{apptest.Chair, apptest.ViceChair, apptest.Reporter, "long"} {
+			r.Do(person, meeting.RecordPresence{As: attendance.Present})
+		}
+		r.Do(apptest.Chair, meeting.OpenSitting{}, meeting.SetItemState{Item: budgetItem, To: meeting.Running})
+		check("item")
+
+		r.Do(apptest.Chair, meeting.GivePresenter{Item: budgetItem, To: "long"})
+		r.AttachToBudgetItem(apptest.Proposal, title, proposal().Bytes())
+		r.Do("long", meeting.ShowPage{Item: budgetItem, PageRef: apptest.ProposalPage(1, 6).Place})
+		w.ExpectText(i18n.T("presenter.is", name))
+		check("page")
+	})
+}
+
+func TestPageHasNoNavigationAndStaysWithoutAConnection(t *testing.T) {
+	run(t, func(w *apptest.Window) {
+		w.ExpectSnapshot("wall-page-720")
+		w.PressKey(fyne.KeyEscape)
+		w.ExpectText(budgetTitle)
+		w.ExpectNoText(i18n.T("place.home"))
+
+		const title = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập " +
+			"trên địa bàn giai đoạn 2027 - 2030"
+		w.Do(apptest.Secretary, meeting.ChangeItem{ID: budgetItem, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: title}})
+		w.Restart(apptest.English, apptest.Dark)
+		w.Disconnect()
+		w.ExpectSnapshot("projector-long-en")
+	})
+}
+
+func TestAnyAccountCanShowTheProjectorView(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingOn(proposal(), 6)
+		w := r.Open(apptest.Secretary, func(s *apptest.Setup) { s.ShowProjectorView = true })
+		w.ExpectText(i18n.T("projector.page", 6, 8))
+	})
+}
+
+// The chair's choice has priority over the automatic one. Neither shows the content of a restricted item.
+func TestChairChoosesWhatIsShown(t *testing.T) {
+	run(t, func(w *apptest.Window) {
+		r := w.Room
+		openVote(r)
+		expectOnScreen(w, motion)
+
+		show(r, meeting.ProjectorPage)
+		expectOnScreen(w, i18n.T("projector.page", 6, 8))
+		w.ExpectNoText(motion)
+
+		show(r, meeting.ProjectorAgenda)
+		expectOnScreen(w, i18n.T("agenda.running"))
+		w.ExpectNoText(motion)
+
+		show(r, meeting.ProjectorTitle)
+		expectOnScreen(w, apptest.MeetingTitle)
+		w.ExpectNoText("Dự toán")
+
+		announceResult(r)
+		r.Do(apptest.Secretary, meeting.RecordConclusion{Item: budgetItem, Text: conclusion})
+		show(r, meeting.ProjectorConclusion)
+		expectOnScreen(w, "10/12/2026", i18n.T("conclusion.open"))
+		r.Do(apptest.Chair, meeting.ApproveConclusion{Item: budgetItem, Number: 1})
+		expectOnScreen(w, "10/12/2026", i18n.T("conclusion.approved"))
+
+		r.Do(apptest.Secretary, meeting.SetAudience{ID: budgetItem, Restricted: true, Audience: []meeting.PersonID{apptest.Reporter}})
+		for _, view := range []meeting.ProjectorView{
+			meeting.ProjectorConclusion, meeting.ProjectorAgenda, meeting.ProjectorPage, meeting.ProjectorTitle, meeting.ProjectorAuto,
+		} {
+			show(r, view)
+			expectOnScreen(w, i18n.T("state.restricted_now"))
+			w.ExpectNoText("Dự toán", "Lê Thu Hà", "10/12/2026")
+		}
+		w.ExpectSnapshot("wall-restricted-720")
+	})
 }
 
 func TestProjectorSaysWhyABlockedDocumentIsGone(t *testing.T) { // [A23]
-	f := screentest.FakeWithExtremeData()
-	f.ProjectorView = screentest.SampleProjector()
-	s := screentest.New(
-		t,
-		f,
-		shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
-		projectorSizes[0],
-	)
-
-	s.Update()
-	f.Doc.Withheld = true
-	f.Doc = nil
-	f.DocumentLoadErr = device.NewError(string(meeting.ConfidentialElsewhere))
-	s.Update()
-	if !s.ShowsText(i18n.T("reader.withheld")) {
-		t.Error("no reason is shown")
-	}
+	run(t, func(w *apptest.Window) {
+		w.WithholdProposal()
+		w.ExpectText(i18n.T("reader.withheld"))
+	})
 }
 
-// projectorStates returns the states of the projector view in the order of a meeting.
-func projectorStates() []struct {
-	name   string
-	change func(*chair.ProjectorView)
-} {
-	comes := []chair.ExpectedAttendee{
-		{Name: "Trần Minh Khôi", Position: "Chủ tịch Ủy ban nhân dân"},
-		{Name: "Nguyễn Thị Hòa", Position: "Phó Chủ tịch Ủy ban nhân dân"},
-		{Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", StandInFor: "Vũ Đình Nam"},
-		{Name: "Lê Thu Hà", Position: "Giám đốc Sở Tài chính"},
-		{Name: "Đỗ Văn Hưng", Position: "Giám đốc Sở Xây dựng"},
-		{Name: "Hoàng Quốc Việt", Position: "Giám đốc Sở Y tế"},
-		{Name: "Bùi Thị Lan", Position: "Giám đốc Sở Nội vụ"},
-		{Name: "Trịnh Công Sơn", Position: "Giám đốc Sở Tư pháp"},
-		{Name: "Ngô Bảo Anh", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự"},
-	}
-
-	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
-	vote := func(v *chair.ProjectorView) *votes.VoteOnProjector {
-		out := &votes.VoteOnProjector{
-			VoteRef:    agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v"},
-			Question:   "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
-			Mode:       poll.NamesShownLive,
-			State:      meeting.AcceptingBallots,
-			VotedCount: 14,
-			VoterCount: 19,
+// The projector zooms a portrait page so that the text fills the width, and scrolls to where the presenter is reading, also after a
+// page turn. It shows the whole page if the presenter chooses that, and keeps the laser pointer in view.
+func TestProjectorFollowsThePresentersViewport(t *testing.T) {
+	run(t, func(w *apptest.Window) {
+		const height = 842
+		presenter := w.Device(apptest.Reporter)
+		w.Act(func() { presenter.Device.OpenMeeting(apptest.MeetingID) })
+		share := func(top, part float64) {
+			w.Act(func() { presenter.Reader.ShareViewport(apptest.MeetingID, top, part) })
 		}
 
-		for _, o := range p.Options {
-			out.Choices = append(out.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side})
+		view := apptest.FindAll[*pageview.PageView](w)[0]
+		if seen := view.VisibleRect(); view.FitMode() != pageview.FitText || seen.Y > 1 || seen.H > 0.6*height {
+			w.T.Errorf("at first the projector shows %+v", seen)
 		}
 
-		v.Vote = out
-		return out
-	}
-
-	return []struct {
-		name   string
-		change func(*chair.ProjectorView)
-	}{
-		{"room", func(v *chair.ProjectorView) {
-			v.Meeting = ""
-			v.Title = ""
-			v.Phase = ""
-		}},
-		{"welcome", func(v *chair.ProjectorView) {
-			v.Phase = meeting.Published
-			v.AwaitingSitting = true
-			v.Starts = screentest.SampleMeetingTime.Add(30 * time.Minute)
-			v.Place = "Phòng họp A"
-			v.ExpectedAttendees = comes
-			v.GuestCount = 12
-		}},
-		{"agenda", func(v *chair.ProjectorView) {
-			v.Item = agenda.ItemRow{}
-			v.Page = 0
-			v.Items = screentest.SampleMeeting().Items[1:]
-			v.Items[0].IsCurrent = false
-		}},
-		{"page", func(*chair.ProjectorView) {}},
-		{"speaker", func(v *chair.ProjectorView) { v.SpeakerName = "Nguyễn Hoàng Phương Thảo" }},
-		{"vote", func(v *chair.ProjectorView) { vote(v) }},
-		{"result", func(v *chair.ProjectorView) {
-			shown := vote(v)
-			shown.State = meeting.Announced
-
-			roll := poll.VoterRoll{}
-			voteCards := poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
-			for i := range 19 {
-				id := poll.PersonID(fmt.Sprintf("p%02d", i))
-				roll.Members = append(roll.Members, id)
-				roll.Voters = append(roll.Voters, id)
-				voteCards.Named[id] = poll.Ballot{Marks: []int{i / 16}}
-			}
-
-			t := poll.Tally(p, roll, voteCards)
-			shown.Result = &votes.VoteResult{
-				Verdict:      t.Verdict,
-				Headline:     t.VerdictHeadline(p),
-				Sentence:     t.VerdictSentence(p),
-				RuleCitation: t.Rule.SourcePhrase(),
-				MemberCount:  t.Members,
-				PresentCount: t.Present,
-				VoterCount:   t.Voters,
-				BallotCount:  t.Cast,
-			}
-
-			for i, o := range t.Options {
-				shown.Result.OptionResults = append(shown.Result.OptionResults, votes.OptionResult{
-					Choice:    shown.Choices[i],
-					VoteCount: o.Count,
-				})
-			}
-		}},
-		{"conclusion", func(v *chair.ProjectorView) {
-			v.Mode = meeting.ProjectorConclusion
-			v.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
-		}},
-		{"restricted", func(v *chair.ProjectorView) {
-			v.CurrentItemHidden = true
-			v.Item = agenda.ItemRow{}
-			v.Page = 0
-			v.Document = agenda.DocumentRow{}
-			v.PresenterName = ""
-		}},
-		{"break", func(v *chair.ProjectorView) {
-			v.Phase = meeting.Paused
-			v.BreakEndsAt = screentest.SampleMeetingTime.Add(15 * time.Minute)
-		}},
-		{"come-in", func(v *chair.ProjectorView) {
-			v.Phase = meeting.Paused
-			v.BreakEndsAt = screentest.SampleMeetingTime
-		}},
-		{"thanks", func(v *chair.ProjectorView) { v.Phase = meeting.Closed }},
-	}
-}
-
-var projectorSizes = []fyne.Size{{Width: 1280, Height: 720}, {Width: 3840, Height: 2160}}
-
-// Each state is compared with a snapshot at both resolutions.
-func TestProjectorScreenshots(t *testing.T) {
-	uitest.SkipUnderRace(t)
-	for _, size := range projectorSizes {
-		for _, w := range projectorStates() {
-			name := fmt.Sprintf("wall-%s-%.0f", w.name, size.Height)
-			t.Run(name, func(t *testing.T) {
-				f := screentest.SignedInFake()
-				w.change(&f.ProjectorView)
-				s := screentest.New(
-					t,
-					f,
-					shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
-					size,
-				)
-				s.AssertScreenshot(name)
-			})
+		w.PresentProposal(1, 5)
+		share(0.5, reader.ProjectorViewportHeight)
+		if seen := view.VisibleRect(); view.Page() != 5 || seen.Y < 0.49*height || seen.Y > 0.51*height {
+			w.T.Errorf("page %d is shown from %v", view.Page(), seen.Y)
 		}
-	}
-}
 
-// minLineHeightFraction is the minimum line height, as a fraction of the screen height, that is readable from eight
-// metres.
-const minLineHeightFraction = 1.0 / 27
-
-// All text except that of the document page must be readable from the back of the room.
-func TestProjectorTextIsLargeEnough(t *testing.T) {
-	uitest.SkipUnderRace(t)
-	for _, size := range projectorSizes {
-		for _, w := range projectorStates() {
-			for _, l := range []i18n.Language{i18n.Vietnamese, i18n.English} {
-				t.Run(fmt.Sprintf("%s %.0f %s", w.name, size.Height, l), func(t *testing.T) {
-					f := screentest.SignedInFake()
-					w.change(&f.ProjectorView)
-					s := screentest.New(
-						t,
-						f,
-						shell.Options{Preferences: shell.Preferences{Language: l, Mode: theme.Light, Scale: 1}, ShowProjectorView: true},
-						size,
-					)
-
-					for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
-						if x.Kind == "line" && float32(x.H) < minLineHeightFraction*size.Height {
-							t.Errorf("%d of %.0f high: %q", x.H, size.Height, x.Text)
-						}
-					}
-
-					for _, what := range uitest.LayoutProblems(s.Window.Canvas()) {
-						t.Error(what)
-					}
-				})
-			}
+		share(0, 1)
+		if seen := view.VisibleRect(); seen.H < 0.99*height {
+			w.T.Errorf("the whole page was requested, but the projector shows %+v", seen)
 		}
-	}
-}
 
-// The projector normally chooses its content automatically. If the chair selects what to show, the selection takes
-// priority. The content of a restricted agenda item is not shown in either case.
-func TestProjectorShowsChairSelection(t *testing.T) {
-	f := screentest.SignedInFake()
-	for _, w := range projectorStates() {
-		if w.name == "vote" {
-			w.change(&f.ProjectorView)
+		share(0, reader.ProjectorViewportHeight)
+		presenter.Annotations.MoveLaser(apptest.MeetingID, 300, 700, false)
+		w.Wait(200 * time.Millisecond)
+		if seen := view.VisibleRect(); seen.Y > 700 || seen.Y+seen.H < 700 {
+			w.T.Errorf("the laser is at 700, outside %+v", seen)
 		}
-	}
-
-	f.ProjectorView.Items = screentest.SampleMeeting().Items[1:]
-	s := screentest.New(
-		t,
-		f,
-		shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
-		screentest.ProjectorSize,
-	)
-
-	question := f.ProjectorView.Vote.Question[:20]
-	see := func(w meeting.ProjectorView) string {
-		f.ProjectorView.Mode = w
-		s.Update()
-		var out []string
-		for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
-			out = append(out, x.Text)
-		}
-		return strings.Join(out, " ")
-	}
-	if !strings.Contains(see(meeting.ProjectorAuto), question) {
-		t.Error("the vote is not shown automatically")
-	}
-
-	if got := see(meeting.ProjectorPage); strings.Contains(got, question) || !strings.Contains(got, i18n.T("projector.page", 6, 27)) {
-		t.Errorf("the page: %s", got)
-	}
-	if got := see(meeting.ProjectorAgenda); strings.Contains(got, question) || !strings.Contains(got, i18n.T("agenda.running")) {
-		t.Errorf("the agenda: %s", got)
-	}
-	if got := see(meeting.ProjectorTitle); strings.Contains(got, "Dự toán") || !strings.Contains(got, "Phiên họp thường kỳ") {
-		t.Errorf("the title: %s", got)
-	}
-
-	f.ProjectorView.CurrentItemHidden = true
-	for _, w := range []meeting.ProjectorView{
-		meeting.ProjectorAuto,
-		meeting.ProjectorAgenda,
-		meeting.ProjectorPage,
-		meeting.ProjectorTitle,
-	} {
-		if got := see(w); strings.Contains(got, "Dự toán") || !strings.Contains(got, i18n.T("state.restricted_now")) {
-			t.Errorf("restricted, chosen %q: %s", w, got)
-		}
-	}
-}
-
-// The projector zooms a portrait page so that the text fills the width, and scrolls to where the presenter is reading.
-// It does so again after a page turn. It shows the whole page if the presenter chooses the whole-page view.
-func TestProjectorFollowsPresenterViewport(t *testing.T) {
-	f := screentest.SignedInFake()
-	s := screentest.New(t, f, shell.Options{ShowProjectorView: true}, fyne.NewSize(1280, 720))
-
-	p, ok := s.TopView().(*Page)
-	if !ok {
-		t.Fatal("the projector view is not shown")
-	}
-
-	place := func(page int, top, height float64) pageview.PageRect {
-		f.ProjectorView.Page = page
-		f.ProjectorView.Position.Place.Page = page
-		f.ProjectorView.Viewport = &session.Viewport{
-			Page:   meeting.PageRef{Document: f.ProjectorView.Position.Place.Document, Page: page},
-			Top:    top,
-			Height: height,
-		}
-		s.Update()
-		return p.pageView.VisibleRect()
-	}
-
-	_, h := f.Doc.PageSize(1)
-	if v := p.pageView.VisibleRect(); p.pageView.FitMode() != pageview.FitText || v.Y > 1 || v.H > 0.6*h {
-		t.Errorf("initial region = %+v, page height %v", v, h)
-	}
-	if v := place(5, 0.5, reader.ProjectorViewportHeight); v.Y < 0.49*h || v.Y > 0.51*h {
-		t.Errorf("page 5 is shown from %v of %v", v.Y, h)
-	}
-	if v := place(5, 0, 1); v.H < 0.99*h {
-		t.Errorf("the whole page was requested, but the region is %+v", v)
-	}
-
-	place(5, 0, reader.ProjectorViewportHeight)
-	f.InkView.Laser = &session.LaserPointer{X: 300, Y: 700, UpdatedAt: time.Now().Add(time.Hour)}
-	s.Update()
-	if v := p.pageView.VisibleRect(); v.Y > 700 || v.Y+v.H < 700 {
-		t.Errorf("the laser is at 700, outside the region %+v", v)
-	}
-}
-
-func TestProjectorHidesRestrictedItem(t *testing.T) {
-	f := screentest.SignedInFake()
-	s := screentest.New(
-		t,
-		f,
-		shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
-		screentest.ProjectorSize,
-	)
-	if !s.ShowsText("2. Dự toán ngân sách nhà nước năm 2027") {
-		t.Fatal("the running item is not named")
-	}
-
-	f.ProjectorView.CurrentItemHidden = true
-	s.Update()
-	if s.ShowsText("Dự toán") || s.ShowsText("Lê Thu Hà") || !s.ShowsText(i18n.T("state.restricted_now")) {
-		t.Error("a restricted item must be shown only by a neutral message")
-	}
-
-	s.PressKey(fyne.KeyEscape)
-	if len(s.Views()) != 1 {
-		t.Error("Escape leaves the projector view")
-	}
-}
-
-func TestProjectorAccountOpensProjectorView(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.MeetingsView.Me = device.PersonRow{ID: "big", Name: "Màn hình chung", IsProjector: true}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.ProjectorSize)
-	if _, ok := s.TopView().(*Page); !ok {
-		t.Errorf("a projector account sees %T", s.TopView())
-	}
-}
-
-func TestProjectorHasNoNavigation(t *testing.T) {
-	if s := showProjector(t, screentest.ProjectorSize, func(*chair.ProjectorView) {}); isOnScreen(s, i18n.T("place.home")) {
-		t.Error("the projector shows the navigation")
-	}
+		w.ExpectSnapshot("projector-ink-vi")
+	})
 }
 
 func TestResultDoesNotReturnWithItsPage(t *testing.T) {
-	s := showProjector(t, screentest.ProjectorSize, func(v *chair.ProjectorView) {
-		for _, w := range projectorStates() {
-			if w.name == "vote" {
-				w.change(v)
-			}
+	run(t, func(w *apptest.Window) {
+		openVote(w.Room)
+		announceResult(w.Room)
+		w.ExpectText(motion)
+
+		for _, page := range []int{7, 6} {
+			w.PresentProposal(1, page)
+			w.ExpectNoText(motion)
 		}
-		v.Vote.Result = &votes.VoteResult{}
 	})
-
-	for i, turn := range []int{0, 1, -1} {
-		s.Fake.ProjectorView.Position.Place.Page += turn
-		s.Update()
-		if (s.TopView().(*Page).projectorView.Vote != nil) != (i == 0) {
-			t.Errorf("step %d shows the wrong thing", i)
-		}
-	}
-}
-
-func TestQuestionReplacesAnEarlierResult(t *testing.T) {
-	s := showProjector(t, screentest.ProjectorSize, func(v *chair.ProjectorView) {
-		for _, w := range projectorStates() {
-			if w.name == "vote" {
-				w.change(v)
-			}
-		}
-		v.Page = 0
-		v.Vote.Result = &votes.VoteResult{}
-	})
-
-	s.Fake.ProjectorView.Questions = []agenda.Question{{AskerName: "Lê Thu Hà", Text: "Bao giờ hoàn thành?"}}
-	s.Update()
-	if !isOnScreen(s, "Bao giờ hoàn thành?") {
-		t.Error("the question is not shown")
-	}
-
-	s.Fake.ProjectorView.Questions = nil
-	s.Update()
-	if !isOnScreen(s, numberedTitle(s.Fake.ProjectorView.Item)) {
-		t.Error("the result returns after the answer")
-	}
 }
