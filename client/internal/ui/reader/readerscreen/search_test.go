@@ -1,191 +1,257 @@
-package readerscreen
+package readerscreen_test
 
 import (
+	"net/http"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/reader/docsearch"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
-func offlineSearchResults() reader.SearchView {
-	v := screentest.SampleSearchResults()
-	v.Phrase = "dau tu"
-	v.SearchedCacheOnly = true
-	v.UncachedPageCount = 31
-	return v
+const (
+	phrase     = "đầu tư"
+	tableTitle = "Biểu chi ngân sách"
+)
+
+func queryField(w *apptest.Window) *input.TextField { return w.Field("") }
+
+// search opens the reader's search, and waits for the results.
+func search(w *apptest.Window, text string) {
+	w.Type("/")
+	w.Fill("", text)
 }
 
-func TestSearchInTheReader(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(screensUnderTest(s), "m")
-	s.Push(r)
-	s.Window.Canvas().OnTypedRune()('/')
-	if r.panels.current() != searchPanel || s.Window.Canvas().Focused() != r.searchPanel().QueryField.Focusable() {
-		t.Fatal("the key does not open the search")
+func pageWith(lines ...string) (page servertest.Page) {
+	for i, text := range lines {
+		page.Lines = append(page.Lines, servertest.Line{X: 85, Y: 205 + 175*float64(i), Text: text})
 	}
-
-	r.searchPanel().SearchAllDocuments = false
-	r.searchPanel().QueryField.SetText("đầu tư")
-	r.searchPanel().QueryField.OnSubmitted("đầu tư")
-	if !s.HasRecordedCommand(`search "đầu tư" in "h1"`) {
-		t.Fatalf("commands: %v", s.Fake.RecordedCommands)
-	}
-
-	s.Fake.SearchView = screentest.SampleSearchResults()
-	s.Fake.SearchView.Scope.Hash = "h1"
-	s.Update()
-	r.searchPanel().GoToAdjacentHit(1)
-	if s.Window.Canvas().Focused() != nil {
-		t.Error("keys still go to the search after a hit was opened")
-	}
-
-	if r.searchPanel().CurrentHitIndex != 0 || s.HasRecordedCommand("page 6") {
-		t.Errorf("the first hit is on the current page, but got hit %d and commands %v",
-			r.searchPanel().CurrentHitIndex, s.Fake.RecordedCommands)
-	}
-
-	r.searchPanel().GoToAdjacentHit(1)
-	r.TypedKey(&fyne.KeyEvent{Name: fyne.KeyF3})
-	if r.searchPanel().CurrentHitIndex != 2 || !s.HasRecordedCommand("page 11") {
-		t.Errorf("hit %d, commands: %v", r.searchPanel().CurrentHitIndex, s.Fake.RecordedCommands)
-	}
-
-	r.searchPanel().GoToAdjacentHit(1)
-	if !s.HasRecordedCommand("document i2 d2 1 3") {
-		t.Errorf("commands for a hit in another document: %v", s.Fake.RecordedCommands)
-	}
-
-	r.searchPanel().GoToAdjacentHit(1)
-	if r.searchPanel().CurrentHitIndex != 0 {
-		t.Errorf("the hit after the last is %d", r.searchPanel().CurrentHitIndex)
-	}
-
-	r.searchPanel().GoToAdjacentHit(-1)
-	if r.searchPanel().CurrentHitIndex != 3 {
-		t.Errorf("the hit before the first is %d", r.searchPanel().CurrentHitIndex)
-	}
-
-	r.searchPanel().Reset()
-	if !s.HasRecordedCommand(`search "" in ""`) || r.searchPanel().QueryField.Text() != "" {
-		t.Errorf("the search was not cleared; commands: %v", s.Fake.RecordedCommands)
-	}
+	return page
 }
 
-// Text typed after Escape must not start a search.
-func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	hit := reader.SearchHit{Official: meeting.OfficialRef{Type: official.Minutes}}
-	hit.Position.Place.Page = 3
-	s.Fake.SearchView = reader.SearchView{
-		Phrase:   "thu",
-		HitCount: 1,
-		Groups:   []reader.DocumentSearchHits{{Title: "Biên bản số 07/BB", Hits: []reader.SearchHit{hit}}},
-	}
+// openSittingWithHits puts phrase twice on the presented page 6, on page 8, and on page 3 of a table with two scanned pages. Another
+// document is a scan.
+func openSittingWithHits(r *apptest.Room) {
+	content := proposal()
+	content.Pages[5] = pageWith("Tổng mức đầu tư công năm 2027 dự kiến là 4.215 tỷ đồng, trong đó", "chi đầu tư xây dựng cơ bản")
+	content.Pages[7] = pageWith("theo Luật Đầu tư công ngày 29 tháng 11 năm 2024")
+	r.OpenSittingOn(content, 6)
 
-	a := screensUnderTest(s)
-	opened := 0
-	a.OpenOfficial = func(_ string, ref meeting.OfficialRef, page int) {
-		if ref == hit.Official && page == 3 {
-			opened++
-		}
-	}
-
-	newSearchScreen(a, "m").Panel.GoToAdjacentHit(1)
-	newPage(a, "m").searchPanel().GoToAdjacentHit(1)
-	if opened != 2 {
-		t.Errorf("opened %d times, want once from the search screen and once from the reader", opened)
-	}
+	table := servertest.TextPDF{Pages: []servertest.Page{{}, {}, pageWith("I. Chi đầu tư phát triển")}}
+	r.AttachToBudgetItem("table", tableTitle, table.Bytes())
+	r.AttachToBudgetItem("letter", "Công văn 412/STC-NS", servertest.PDF(servertest.TitlePrefixNoText, 1))
 }
 
-func TestEscapeLeavesTheSearch(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	r := newPage(screensUnderTest(s), "m")
-	s.Push(r)
-	r.StartSearch()
-	r.searchPanel().QueryField.Focusable().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
-	if r.panels.current() != noPanel || s.Window.Canvas().Focused() != nil || s.TopView() != shell.View(r) {
-		t.Errorf("panel %d, focus %v", r.panels.current(), s.Window.Canvas().Focused())
+func hitRows(w *apptest.Window, want int) []*widget.ExcerptRow {
+	w.T.Helper()
+	rows := apptest.FindAll[*widget.ExcerptRow](w)
+	if len(rows) != want {
+		w.T.Fatalf("%d hits are listed, want %d: %q", len(rows), want, w.Texts())
 	}
-
-	r.StartSearch()
-	r.panels.toggle(morePanel)
-	if s.Window.Canvas().Focused() != nil {
-		t.Error("a removed field keeps the focus")
-	}
+	return rows
 }
 
-func TestSearchAllMeetingDocuments(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.SearchView = screentest.SampleSearchResults()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
-	s.OpenAgenda("m")
-	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
+func tapRow(w *apptest.Window, row *widget.ExcerptRow) { w.Act(func() { test.Tap(row) }) }
 
-	v, ok := s.TopView().(*docsearch.Screen)
-	if !ok {
-		t.Fatalf("top view = %T", s.TopView())
-	}
-	if v.Panel.QueryField.Text() != "đầu tư" || !v.Panel.SearchAllDocuments {
-		t.Errorf("the running search is not restored: %q", v.Panel.QueryField.Text())
-	}
+func expectHit(w *apptest.Window, number, count, page int) {
+	w.T.Helper()
+	w.ExpectText("” · " + i18n.T("search.at", number, count))
+	expectPage(w, page)
+}
 
-	var rows []*widget.ExcerptRow
-	for _, o := range v.Panel.BuildResultList() {
-		c, ok := o.(*fyne.Container)
-		if !ok {
-			continue
-		}
-		for _, inner := range c.Objects {
-			if e, ok := inner.(*widget.ExcerptRow); ok {
-				rows = append(rows, e)
+func TestSearchInTheReaderStepsThroughTheHits(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSittingWithHits(r)
+		w := openReader(r, apptest.Member)
+		expectNoFocus := func(when string) {
+			r.T.Helper()
+			if w.Canvas.Focused() != nil {
+				r.T.Errorf("keys still go to the search %s", when)
 			}
 		}
-	}
 
-	if len(rows) != 4 || rows[3].Text() != "I. Chi đầu tư phát triển" {
-		t.Fatalf("%d rows", len(rows))
-	}
+		w.Type("/")
+		w.PressKey(fyne.KeyEscape)
+		w.ExpectNoText(i18n.T("search.help"))
+		expectNoFocus("after Escape")
 
-	rows[2].Tapped(nil)
-	r, ok := s.TopView().(*Page)
-	if !ok || !s.HasRecordedCommand("document i2 d1 1 11") || r.searchPanel().CurrentHitIndex != 2 {
-		t.Errorf("top view = %T, commands: %v", s.TopView(), s.Fake.RecordedCommands)
-	}
+		w.Type("/")
+		w.TapInMenu(i18n.T("reader.display"))
+		expectNoFocus("below another panel")
 
-	f.CommandErr = device.NewError("not_found")
-	s.Pop()
-	rows[0].Tapped(nil)
-	if s.TopView() != shell.View(v) {
-		t.Errorf("a hit that no longer exists opens %T", s.TopView())
+		w.Type("/" + phrase)
+		w.Tap(i18n.T("search.here"))
+		hitRows(w, 3)
+		w.Tap(i18n.T("search.all"))
+		hitRows(w, 4)
+
+		w.Tap(i18n.T("search.next"))
+		expectHit(w, 1, 4, 6)
+		expectNoFocus("after a hit was opened")
+		if !readerView(w).IsFollowingPresenter {
+			r.T.Error("a hit on the presented page has ended following")
+		}
+
+		w.Tap(i18n.T("search.next"))
+		w.PressKey(fyne.KeyF3)
+		expectHit(w, 3, 4, 8)
+
+		w.Tap(i18n.T("search.next"))
+		expectHit(w, 4, 4, 3)
+		expectTitle(w, tableTitle)
+
+		w.Tap(i18n.T("search.next"))
+		expectHit(w, 1, 4, 6)
+		w.Tap(i18n.T("search.previous"))
+		expectHit(w, 4, 4, 3)
+
+		w.Type("/") // it leaves an open search open
+		w.Tap(i18n.T("search.end"))
+		w.ExpectText(i18n.T("search.help"))
+		if text := queryField(w).Text(); text != "" {
+			r.T.Errorf("the field still has %q", text)
+		}
+	})
+}
+
+func TestSearchOfAllDocumentsIsRestoredAndOpensItsHits(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSittingWithHits(r)
+		w := r.Open(apptest.Member)
+		w.LowerResolution()
+		w.Go(route.SearchHit{
+			Meeting: apptest.MeetingID,
+			Hit:     protocol.MeetingHit{Item: string(budgetItem), Document: string(apptest.Proposal), Version: 1, Page: 8},
+			Phrase:  phrase,
+		})
+		expectHit(w, 3, 4, 8)
+
+		w.Restart(apptest.Phone)
+		w.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
+		w.ExpectText(i18n.T("search.scan", "Công văn 412/STC-NS"), i18n.N("search.scanned_pages", 2, tableTitle))
+		rows := hitRows(w, 4)
+		if queryField(w).Text() != phrase || rows[3].Text() != "I. Chi đầu tư phát triển" {
+			r.T.Errorf("the search for %q ends with %q", queryField(w).Text(), rows[3].Text())
+		}
+
+		tapRow(w, rows[0])
+		expectSnapshot(w, "reader-hit-vi-phone")
+		w.Back()
+
+		r.Do(apptest.Secretary, meeting.RemoveDocument{Item: budgetItem, Document: "table"})
+		tapRow(w, rows[3])
+		expectTitle(w, i18n.T("search.title"))
+
+		w.CheckLayouts("search", func() { w.Go(route.DocumentSearch{Meeting: apptest.MeetingID}) })
+	})
+}
+
+func TestSearchSaysWhyItFindsNothingOrLess(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSittingWithHits(r)
+		w := r.Open(apptest.Member)
+		w.LowerResolution()
+		w.Go(route.DocumentSearch{Meeting: apptest.MeetingID})
+
+		w.Fill("", "…")
+		w.ExpectText(i18n.T("search.invalid"))
+		w.Fill("", "hàng không")
+		w.ExpectText(i18n.T("search.none", "hàng không"))
+
+		r.Intercept(protocol.SearchMeeting, apptest.Reply(http.StatusInternalServerError, protocol.Problem{Code: "internal"}))
+		w.Fill("", phrase)
+		hitRows(w, 0)
+		r.Intercept(protocol.SearchMeeting, nil)
+		w.Tap(i18n.T("common.retry"))
+		hitRows(w, 4)
+
+		r.Disconnect()
+		w.Fill("", "dau tu")
+		w.ExpectText(i18n.T("search.kept"))
+		hitRows(w, 4)
+	})
+}
+
+func TestSearchListsOwnTextsAndNearMisses(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		content := documentAbout("thu")
+		content.Pages[1] = pageWith("Chi dau tu phat trien")
+		r.OpenSittingOn(content, 6)
+		r.Do(apptest.Chair, meeting.EnableQuestions{On: true})
+		r.Do(apptest.Member, meeting.AskQuestion{Item: budgetItem, Question: "q", To: apptest.Reporter, Text: "Vì sao vốn đầu tư chậm?"})
+
+		w := r.Open(apptest.Member)
+		w.LowerResolution()
+		note := apptest.NewStroke(ink.Note, 100, 400, 300, 450)
+		note.Text = "hoi lai von dau tu"
+		w.Annotate(apptest.ProposalPage(1, 4), note)
+
+		w.Go(route.SearchResults{Meeting: apptest.MeetingID, Phrase: phrase})
+		w.ExpectText("Chất vấn của tôi", "Ghi chú của tôi", "Gần đúng · 1 chỗ")
+		rows := hitRows(w, 3)
+
+		tapRow(w, rows[1])
+		expectProposalAt(w, 1, 4)
+		w.Back()
+
+		tapRow(w, rows[0])
+		w.ExpectText("Dự toán ngân sách nhà nước năm 2027", apptest.AnnexTitle)
+	})
+}
+
+// issueMinutes closes the meeting, and issues its minutes as a scan.
+func issueMinutes(r *apptest.Room) {
+	r.Do(apptest.Chair, meeting.Close{})
+	kind := string(official.Minutes)
+	submit := protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, apptest.MeetingID, kind)
+	status := apptest.Fetch(r, apptest.Secretary, submit)
+
+	submitted := protocol.OfficialFile{Version: 1, Hash: status.Document.Versions[0].LatestFile().Hash}
+	scanned := protocol.OfficialFile{Version: 1, Hash: r.Upload(apptest.Secretary, "scan.pdf", servertest.PDFAbout("bien").Bytes())}
+	apptest.Fetch(r, apptest.Chair, protocol.ApproveDocument.With(submitted, apptest.MeetingID, kind))
+	for _, request := range []protocol.Request[protocol.OfficialStatus]{
+		protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1}, apptest.MeetingID, kind),
+		protocol.AttachScan.With(scanned, apptest.MeetingID, kind),
+		protocol.IssueDocument.With(protocol.IssueOfficial{Version: 1, Hash: scanned.Hash, NoMail: true}, apptest.MeetingID, kind),
+	} {
+		apptest.Fetch(r, apptest.Secretary, request)
 	}
 }
 
-func TestSearchShowsErrors(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.CommandErr = device.NewError("invalid")
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	v := newSearchScreen(screensUnderTest(s), "m")
-	s.Push(v)
-	v.Panel.QueryField.SetText("…")
-	v.Panel.Search()
-	f.CommandErr = nil
-	f.SearchView = reader.SearchView{Phrase: "x", ErrorCode: session.CodeNetwork}
-	s.Update()
-	if n := len(v.Panel.BuildResultList()); n == 0 {
-		t.Error("a failed search shows no message")
-	}
+func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingOn(proposal(), 6)
+		issueMinutes(r)
 
-	v.Panel.Search()
-	if !s.HasRecordedCommand(`search "…" in ""`) {
-		t.Errorf("commands: %v", f.RecordedCommands)
-	}
+		w := r.Open(apptest.Member)
+		w.LowerResolution()
+		expectMinutes := func() {
+			r.T.Helper()
+			tapRow(w, hitRows(w, 1)[0])
+			views := apptest.FindAll[*pageview.PageView](w)
+			if title := w.Shell.TopView().Title(); !strings.HasPrefix(title, "Biên bản") || len(views) != 1 {
+				r.T.Errorf("the hit has opened %q: %q", title, w.Texts())
+			}
+			w.Back()
+		}
+
+		w.Go(route.SearchResults{Meeting: apptest.MeetingID, Phrase: "paper"}) // the text of every generated PDF
+		expectMinutes()
+
+		w.OpenDocument(apptest.MeetingID, apptest.Proposal)
+		w.Type("/")
+		expectMinutes()
+	})
 }
