@@ -90,7 +90,12 @@ func (p TextPDF) Bytes() []byte {
 // parseTextPDF returns false for the title of another fake PDF.
 func parseTextPDF(title string) (p TextPDF, ok bool) {
 	content, ok := strings.CutPrefix(title, contentMarker)
-	return p, ok && json.NewDecoder(strings.NewReader(content)).Decode(&p) == nil // Annotate appends to the file
+	if !ok {
+		return p, false
+	}
+
+	err := json.NewDecoder(strings.NewReader(content)).Decode(&p) // Annotate appends to the file
+	return p, err == nil
 }
 
 func (p TextPDF) info() document.Info {

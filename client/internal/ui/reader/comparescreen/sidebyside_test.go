@@ -43,7 +43,8 @@ func TestTwoDocumentsTurnSeparatelyAndObeyRestrictions(t *testing.T) {
 			}
 		}
 
-		r.Do(apptest.Secretary, meeting.SetAudience{ID: apptest.BudgetItem, Restricted: true, Audience: []meeting.PersonID{apptest.Reporter}})
+		audience := []meeting.PersonID{apptest.Reporter}
+		r.Do(apptest.Secretary, meeting.SetAudience{ID: apptest.BudgetItem, Restricted: true, Audience: audience})
 		if len(pageViews(w)) > 0 {
 			r.T.Error("the pages stay although the user may no longer read them")
 		}

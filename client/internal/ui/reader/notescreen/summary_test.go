@@ -111,8 +111,9 @@ func TestEntryOpensItsPlaceInTheOpenReader(t *testing.T) {
 func TestEntryOnTheMinutesOpensThemUnlessTheyWereReplaced(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		submitMinutes := func() protocol.OfficialStatus {
-			request := protocol.SubmitOfficial{Version: 1, CommentsUntil: r.Now().Add(time.Hour)}
-			return apptest.Fetch(r, apptest.Secretary, protocol.SubmitForApproval.With(request, apptest.MeetingID, string(official.Minutes)))
+			body := protocol.SubmitOfficial{Version: 1, CommentsUntil: r.Now().Add(time.Hour)}
+			request := protocol.SubmitForApproval.With(body, apptest.MeetingID, string(official.Minutes))
+			return apptest.Fetch(r, apptest.Secretary, request)
 		}
 
 		r.OpenSitting()

@@ -238,7 +238,8 @@ func TestFileIsSearchedAndAnnotatedWithoutMovingTheMeetingPosition(t *testing.T)
 		attachment := task.File{Hash: r.Upload(apptest.Member, "report.pdf", proposal().Bytes()), Name: "report.pdf"}
 		ref := task.Ref{Task: "t"}
 		r.DoTask(apptest.Chair, task.Assign{Ref: ref, Description: "Rà soát", Assignee: task.Party{Person: apptest.Member}})
-		r.DoTask(apptest.Member, task.Report{Ref: ref, Message: task.Message{Step: "s", Text: "Đã rà soát", Files: []task.File{attachment}}})
+		report := task.Message{Step: "s", Text: "Đã rà soát", Files: []task.File{attachment}}
+		r.DoTask(apptest.Member, task.Report{Ref: ref, Message: report})
 		w := r.Open(apptest.Member)
 		w.LowerResolution()
 

@@ -203,7 +203,7 @@ func TestLongestTextsFit(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		title := strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10))
 		name := strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
-		unit := string([]rune(title)[:roster.MaxUnit])
+		details := meeting.ItemDetails{Title: title, Unit: string([]rune(title)[:roster.MaxUnit]), Reporter: "long"}
 
 		r.ChangeRoster(roster.SetRoomName{Name: name})
 		r.AddPerson(roster.Person{ID: "long", Name: name})
@@ -213,7 +213,7 @@ func TestLongestTextsFit(t *testing.T) {
 		r.Do(apptest.Secretary,
 			meeting.Describe{Description: description},
 			meeting.SetParticipant{Participant: meeting.Participant{Person: "long"}},
-			meeting.ChangeItem{ID: budgetItem, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: title, Unit: unit, Reporter: "long"}},
+			meeting.ChangeItem{ID: budgetItem, Type: meeting.ItemReport, Details: details},
 		)
 
 		w := openProjector(r)
