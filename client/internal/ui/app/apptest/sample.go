@@ -33,7 +33,7 @@ const (
 const (
 	ReportItem     meeting.ItemID = "i1"
 	BudgetItem     meeting.ItemID = "i2"
-	RestrictedItem meeting.ItemID = "i3" // only for Chair, ViceChair and Secretary
+	RestrictedItem meeting.ItemID = "i3" // its audience is ViceChair and Secretary
 )
 
 // The documents of the sample meeting.

@@ -24,20 +24,23 @@ func TestFocusSurvivesRebuildsBetweenTwoFrames(t *testing.T) {
 		button = widget.NewButton("second", widget.ButtonTinted, func() {})
 		return widget.Column(0, widget.NewButton("first", widget.ButtonTinted, func() {}), button)
 	}
-	s := NewStack(draw())
+	s := NewStack()
+	s.OpenScreen(&Page{Build: draw})
 	part := NewSpaceFillingComponent()
 	c := test.NewTempWindow(t, s.Object()).Canvas()
+	s.Refresh()
 	app := fyne.CurrentApp()
 	fyne.SetCurrentApp(appBeforeFrame{app})
 	defer fyne.SetCurrentApp(app)
 
 	c.Focus(button)
-	s.SetBase(draw)
+	s.Invalidate()
+	s.Refresh()
 	if c.Focused() != button {
 		t.Error("a new base page loses the focus")
 	}
 
-	s.Push(Page{Object: part.Object()})
+	s.Push(&Page{Object: part.Object()})
 	part.RebuildIfChanged(1, draw)
 	c.Focus(button)
 	part.RebuildIfChanged(2, draw)

@@ -26,7 +26,9 @@ func (h *heldRequests) Send(_ protocol.Call, reply any, done func(error)) {
 func newRemote(t *testing.T) (*Remote[string], *Host, *heldRequests) {
 	t.Cleanup(mainthread.ReplaceRunner(func(f func()) { f() }))
 	server := &heldRequests{}
-	return &Remote[string]{}, NewHost(server, nil, func() {}), server
+	host := NewHost(NewStack(), func() {})
+	host.Server = server
+	return &Remote[string]{}, host, server
 }
 
 func TestNewestReadWins(t *testing.T) {

@@ -12,16 +12,16 @@ import (
 )
 
 func TestSidePanelKeepsInputFromThePageBelow(t *testing.T) {
-	s := NewStack(widget.Column(0))
+	s := NewStack()
 	s.OnTappedOutside = func() { s.Back() }
 	w := test.NewTempWindow(t, s.Object())
 	w.SetPadded(false)
 	w.Resize(fyne.NewSize(1180, 820))
-	s.OpenScreen(PagesInPanel)
-	inPanel := widget.NewButton("panel", widget.ButtonTinted, func() {})
-	s.Push(Page{Object: widget.Column(0, inPanel)})
 	below := widget.NewButton("below", widget.ButtonTinted, func() { t.Error("the page below got a tap") })
-	s.SetBase(func() fyne.CanvasObject { return below })
+	s.OpenScreen(placedPage{&Page{Object: below}, FullWindow})
+	inPanel := widget.NewButton("panel", widget.ButtonTinted, func() {})
+	s.Push(&Page{Object: widget.Column(0, inPanel)})
+	s.Refresh()
 	if below.Size().Width != 1180 || inPanel.Size().Width >= 1180 {
 		t.Errorf("sizes: page %v, panel %v", below.Size(), inPanel.Size())
 	}
@@ -45,7 +45,7 @@ func TestSidePanelKeepsInputFromThePageBelow(t *testing.T) {
 	}
 
 	inPanel.OnTapped = func() { s.Back() }
-	s.Push(Page{Object: inPanel})
+	s.Push(&Page{Object: inPanel})
 	screen := uitest.NewTouchscreen(c)
 	at := screen.CentreOfText("panel")
 	made := time.Now()
