@@ -105,7 +105,7 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 		status = fetchedVoteStatus{recounts: vote.Recounts}
 	}
 
-	isFresh := status.state == vote.State && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt)
+	isFresh := status.state == vote.State && now.Sub(status.fetchedAt) < statusPollInterval && !now.Before(status.fetchedAt)
 	if status.fetching || isFresh {
 		return
 	}
