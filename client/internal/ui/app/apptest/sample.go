@@ -129,6 +129,13 @@ func (r *Room) PublishMeeting() {
 func (r *Room) OpenSitting() {
 	r.T.Helper()
 	r.PublishMeeting()
+	r.StartSitting()
+	r.Do(Reporter, meeting.ShowPage{Item: BudgetItem, PageRef: meeting.PageRef{Document: Budget, Page: 6}})
+}
+
+// StartSitting does what OpenSitting does between publishing the meeting and presenting a page.
+func (r *Room) StartSitting() {
+	r.T.Helper()
 	for _, person := range []meeting.PersonID{Chair, ViceChair, Reporter, Member, Secretary, Guest} {
 		r.Do(person, meeting.RecordPresence{As: attendance.Present})
 	}
@@ -140,5 +147,12 @@ func (r *Room) OpenSitting() {
 		meeting.SetItemState{Item: BudgetItem, To: meeting.Running},
 		meeting.GivePresenter{Item: BudgetItem, To: Reporter},
 	)
-	r.Do(Reporter, meeting.ShowPage{Item: BudgetItem, PageRef: meeting.PageRef{Document: Budget, Page: 6}})
+}
+
+// OpenSittingWithoutDocuments is like OpenSitting after PublishWithoutDocuments. It also keeps the chair's console from rendering the
+// presented page in each size of the window.
+func (r *Room) OpenSittingWithoutDocuments() {
+	r.T.Helper()
+	r.PublishWithoutDocuments()
+	r.StartSitting()
 }
