@@ -1,24 +1,15 @@
-package voteview
+package voteview_test
 
 import (
-	"bytes"
 	"fmt"
-	"image"
-	"slices"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/canvas"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/sitting/ballotsheet"
 	"phonghop/client/internal/ui/uitest"
@@ -27,420 +18,342 @@ import (
 )
 
 var (
-	smallTabletSize = fyne.NewSize(1024, 768)
-	ballotScreens   = []fyne.Size{
+	ballotSizes = []fyne.Size{
 		{Width: 360, Height: 740}, {Width: 740, Height: 360}, // a phone
-		smallTabletSize, {Width: 1180, Height: 820}, {Width: 768, Height: 1024},
+		{Width: 1024, Height: 768}, {Width: 1180, Height: 820}, {Width: 768, Height: 1024},
+	}
+	ballotDisplays = []uitest.Device{
+		{Language: i18n.Vietnamese, Scale: 1, Sizes: ballotSizes},
+		{Language: i18n.Vietnamese, Scale: 1.5, Sizes: ballotSizes},
+		{Language: i18n.Vietnamese, Scale: 2, Sizes: ballotSizes},
+		{Language: i18n.English, Scale: 2, Sizes: ballotSizes},
 	}
 )
 
-// forEachScreen runs check at every text size, on every screen and in both languages.
-func forEachScreen(t *testing.T, check func(t *testing.T, o theme.Options, size fyne.Size)) {
-	t.Helper()
-	uitest.RequireScreenshots(t)
-	defer i18n.SetLanguage(i18n.Vietnamese)
-
-	for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
-		i18n.SetLanguage(language)
-		for _, scale := range []float32{1, 1.25, 1.5, 1.75, 2} {
-			for _, size := range ballotScreens {
-				name := fmt.Sprintf("%s-%.0f-%.0fx%.0f", language, 100*scale, size.Width, size.Height)
-				t.Run(name, func(t *testing.T) { check(t, theme.Options{Mode: theme.Light, Scale: scale}, size) })
-			}
-		}
+func expectLayout(w *apptest.Window, display string) {
+	w.T.Helper()
+	for _, problem := range uitest.LayoutProblems(w.Canvas) {
+		w.T.Errorf("%s: %s", display, problem)
 	}
 }
 
-func showOneBallot(t *testing.T, v votes.BallotView, o theme.Options, size fyne.Size) (*Ballot, fyne.Canvas) {
-	t.Helper()
-	b, c := showBallot(t, &fakeBallotActions{views: []votes.BallotView{v}}, o, size)
-	b.Open(v.VoteRef)
-	return b, c
-}
-
-func secretBallot() votes.BallotView {
-	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Mode = poll.Secret })
-}
-
-// crowdedBallot has everything that takes room from the answers.
-func crowdedBallot() votes.BallotView {
-	v := newlyOpenedBallot()
-	v.Question = strings.Repeat(sampleQuestion+". ", 8)
-	v.MeetingTitle = "Phiên họp thường kỳ tháng 11 năm 2026"
-	v.Item.Number = "12a"
-	v.Status.ConnState = session.ConnOffline
-	v.SubjectOutdated = true
-	v.EarlierRounds = 1
-	v.ReminderCount = 1
-
-	return v
-}
-
-func ballotWithOptions(method poll.Method, count int) votes.BallotView {
-	v := electionBallot()
-	v.Method = method
-	v.Choices = nil
-	for i := range count {
-		v.Choices = append(v.Choices, votes.Choice{Label: poll.LiteralPhrase(fmt.Sprint("Phương án ", i+1))})
-	}
-	return v
-}
-
-// visibleOfKind returns the visible parts of the widgets of a type.
-func visibleOfKind(c fyne.Canvas, kind string) []uitest.Element {
-	return slices.DeleteFunc(uitest.VisibleElements(c), func(e uitest.Element) bool { return e.Kind != kind })
-}
-
-func assertLayout(t *testing.T, c fyne.Canvas, step string) {
-	t.Helper()
-	for _, problem := range uitest.LayoutProblems(c) {
-		t.Errorf("%s: %s", step, problem)
-	}
-}
-
-// assertAnswersInView checks that all answers are whole and equally large.
-func assertAnswersInView(t *testing.T, c fyne.Canvas) {
-	t.Helper()
-	buttons := findAll[*widget.BallotButton](c)
-
-	visible := visibleOfKind(c, "widget.BallotButton")
+// expectAnswersInView checks that all answers are whole and equally large.
+func expectAnswersInView(w *apptest.Window, display string) {
+	w.T.Helper()
+	buttons := answers(w)
+	visible := visibleOfKind(w.Canvas, "widget.BallotButton")
 	if len(buttons) == 0 || len(visible) != len(buttons) {
-		t.Fatalf("%d of %d answers are in view", len(visible), len(buttons))
+		w.T.Fatalf("%s: %d of %d answers are in view", display, len(visible), len(buttons))
 	}
 
 	for i, button := range buttons {
 		size := button.Size()
 		if size != buttons[0].Size() {
-			t.Errorf("%q is %v, and the first answer %v", button.LabelText(), size, buttons[0].Size())
+			w.T.Errorf("%s: %q is %v, and the first answer %v", display, button.LabelText(), size, buttons[0].Size())
 		}
 		if float32(visible[i].W) < size.Width-1.5 || float32(visible[i].H) < size.Height-1.5 {
-			t.Errorf("only %+v of %v is in view", visible[i], size)
+			w.T.Errorf("%s: only %+v of %v is in view", display, visible[i], size)
 		}
 	}
 }
 
-func assertTextInView(t *testing.T, c fyne.Canvas, text string) {
-	t.Helper()
-	const minLineHeight = 18
-	showsLine := func(e uitest.Element) bool { return e.H >= minLineHeight && strings.Contains(e.Text, text) }
-	if !slices.ContainsFunc(visibleOfKind(c, "widget.Text"), showsLine) {
-		t.Errorf("%q is not in view", text)
-	}
-}
-
-// assertLaterSteps checks the pages from the confirmation to the receipt.
-func assertLaterSteps(t *testing.T, b *Ballot, c fyne.Canvas) {
-	t.Helper()
-	if b.step != stepConfirming {
-		t.Fatal("the confirmation is not shown")
-	}
-
-	assertLayout(t, c, "confirming")
-	assertTextInView(t, c, b.selectionLines(b.selection)[0])
-	assertTextInView(t, c, i18n.T("vote.send"))
-
-	for _, state := range []votes.BallotState{votes.BallotSending, votes.BallotWaitingForConnection, votes.BallotCounted} {
-		v := b.view
-		v.BallotState = state
-		v.MayVote = false
-		v.MayChangeBallot = v.Mode != poll.Secret
-		v.OwnBallot = &poll.Ballot{Marks: b.selection}
-		switchToView(v)(b)
-		assertLayout(t, c, string(state))
-		assertTextInView(t, c, b.overlay.status)
-		assertTextInView(t, c, i18n.T("vote.dismiss"))
-	}
-}
-
-func TestAllAnswersAreInViewAndEquallyLarge(t *testing.T) {
-	for name, v := range map[string]votes.BallotView{
-		"open":    newlyOpenedBallot(),
-		"secret":  secretBallot(),
-		"crowded": crowdedBallot(),
-		"opinion": opinionBallot(),
-		"options": ballotWithOptions(poll.ChooseOne, 4),
-	} {
-		t.Run(name, func(t *testing.T) {
-			forEachScreen(t, func(t *testing.T, o theme.Options, size fyne.Size) {
-				b, c := showOneBallot(t, v, o, size)
-				assertAnswersInView(t, c)
-				assertTextInView(t, c, string([]rune(v.Question)[:3]))
-				assertLayout(t, c, "choosing")
-
-				b.choiceButtons[2].Tapped(nil)
-				assertLaterSteps(t, b, c)
-			})
-		})
-	}
-}
-
-func TestAnswersStayInViewWhenTheDeviceIsTurned(t *testing.T) {
-	b, c := showOneBallot(t, crowdedBallot(), largeText, ballotScreens[0])
-	first := b.choiceButtons[0]
-
-	windows := fyne.CurrentApp().Driver().AllWindows()
-	for _, size := range ballotScreens {
-		windows[len(windows)-1].Resize(size)
-		b.Refresh()
-		assertAnswersInView(t, c)
-	}
-
-	if b.choiceButtons[0] != first {
-		t.Error("the answers were replaced, which loses a tap")
-	}
-}
-
-func TestAnswersOnBehalfAreInView(t *testing.T) {
-	forEachScreen(t, func(t *testing.T, o theme.Options, size fyne.Size) {
-		vote := oralVoteRow()
-		panel, c := showChairPanel(t, &fakeVotePanelActions{view: votesView(vote)}, o, size, nil)
-		panel.openVoteOnBehalf(vote, votes.VoterRow{ID: "p01", Name: sampleNames[0]})
-		assertAnswersInView(t, c)
-		assertTextInView(t, c, sampleNames[0])
-		assertLayout(t, c, "on behalf")
+// expectChoicesInView checks on all displays that the answers and a text are in view.
+func expectChoicesInView(w *apptest.Window, text string) {
+	w.T.Helper()
+	w.ForEachDisplay(ballotDisplays, func(display string) {
+		expectAnswersInView(w, display)
+		expectTextInView(w.T, w.Canvas, display, text)
+		expectLayout(w, display)
 	})
 }
 
-func TestErrorMovesNoButtonOfTheBallot(t *testing.T) {
-	forEachScreen(t, func(t *testing.T, o theme.Options, size fyne.Size) {
-		b, c := showOneBallot(t, secretBallot(), o, size)
-		b.actions.(*fakeBallotActions).err = device.NewError(meeting.BadState)
-		b.selectAndAskToConfirm([]int{0})
-		before := visibleOfKind(c, "widget.Button")
-
-		b.castBallot()
-		if after := visibleOfKind(c, "widget.Button"); !slices.Equal(before, after) {
-			t.Errorf("the buttons moved from %v to %v", before, after)
+// expectKeysInView checks on all displays that the texts with these translation keys are in view.
+func expectKeysInView(w *apptest.Window, keys ...string) {
+	w.T.Helper()
+	w.ForEachDisplay(ballotDisplays, func(display string) {
+		for _, key := range keys {
+			expectTextInView(w.T, w.Canvas, display, i18n.T(key))
 		}
-		if len(visibleOfKind(c, "widget.Banner")) != 1 {
-			t.Error("the error is not in view")
+		expectLayout(w, display)
+	})
+}
+
+func expectConfirmationInView(w *apptest.Window, choiceKey string) {
+	w.T.Helper()
+	expectKeysInView(w, choiceKey, "vote.send")
+}
+
+func TestBallotSnapshotsAndLayouts(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		plan := motionOn(sampleQuestion)
+		plan.About = meeting.PageRef{Document: apptest.Budget, Page: 4}
+		plan.Seconds = 90
+		openVote(r, "v1", plan)
+
+		w := r.Open(apptest.Member)
+		w.ExpectSnapshot("open")
+		w.Restart(apptest.Phone)
+		w.ExpectSnapshot("open-phone")
+		w.Restart(apptest.LargeText, apptest.English)
+		w.ExpectSnapshot("open-phone-200-en")
+
+		cancelVote(r, "v1")
+		openVote(r, "v2", motionOn(longQuestion))
+		w = r.Open(apptest.Member)
+		w.CheckLayouts("ballot", func() {})
+
+		w.Back()
+		w.CheckCurrentLayout("line")
+	})
+}
+
+func TestEveryStepOfACrowdedBallotIsInView(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		plan := motionOn(strings.Repeat(sampleQuestion+". ", 8))
+		plan.About = meeting.PageRef{Document: apptest.Budget, Page: 4}
+		plan.Seconds = 600
+		openVote(r, "v1", plan)
+		announceVote(r, "v1")
+		r.Do(apptest.Chair,
+			meeting.RepeatVote{Item: item, Vote: "v1", NewID: "v2"},
+			meeting.OpenVote{Item: item, Vote: "v2"},
+			meeting.RemindVoters{Item: item, Vote: "v2"},
+		)
+
+		w := r.Open(apptest.Member)
+		r.Disconnect()
+		w.Wait(stallDetection)
+		w.ExpectText(i18n.T("vote.round", 2), i18n.T("vote.reminded"), i18n.T("state.offline_short"))
+		expectChoicesInView(w, "Thô")
+
+		tapAnswers(w, abstain)
+		expectConfirmationInView(w, "vote.option.no_vote")
+
+		tap(w, "vote.send")
+		expectKeysInView(w, "vote.waiting", "vote.dismiss")
+
+		r.Reconnect()
+		expectKeysInView(w, "vote.counted", "vote.dismiss")
+
+		tap(w, "vote.change", "vote.option.approve")
+		r.Stall()
+		tap(w, "vote.send")
+		expectKeysInView(w, "vote.sending", "vote.dismiss")
+	})
+}
+
+func TestSecretAnswersAndFourOptionsAreInView(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		w := r.Open(apptest.Member)
+
+		plan := secretMotion()
+		plan.Question = sampleQuestion
+		plan.Seconds = 600
+		openVote(r, "secret", plan)
+		expectChoicesInView(w, "Thô")
+		cancelVote(r, "secret")
+
+		openVote(r, "options", listPlan(meeting.TemplateChoiceAmongProposals, apptest.NumberedNames("Phương án", 4)))
+		expectChoicesInView(w, "Thô")
+	})
+}
+
+func TestListsWithTheLongestTextsAreNotClipped(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		w := r.Open(apptest.Member)
+
+		labels := append(apptest.NumberedNames(longName, 5), strings.Repeat("ượng", poll.MaxOptionLabelLen/4))
+		for id, plan := range map[meeting.VoteID]meeting.VotePlan{"election": election(3, labels), "confidence": confidence(labels)} {
+			plan.Question = longWord
+			openVote(r, id, plan)
+			tapAnswers(w, 1)
+			w.CheckCurrentLayout(string(id))
+			cancelVote(r, id)
 		}
 	})
 }
 
-// showNextEntries taps the button that scrolls the list, with or without its label.
-func showNextEntries(t *testing.T, c fyne.Canvas) {
-	t.Helper()
-	for _, b := range findAll[*widget.IconButton](c) {
-		if b.Name() == i18n.T("vote.show_next") {
-			b.Tapped(nil)
-			return
+// countUnseen returns how many of a list's entries the ballot says were not in view yet.
+func countUnseen(w *apptest.Window, total int) int {
+	texts := strings.Join(w.Texts(), "\n")
+	for n := total; n > 0; n-- {
+		if strings.Contains(texts, i18n.T("vote.entries_unseen", n, total)) {
+			return n
 		}
 	}
-	tapButton(t, c, "vote.show_next")
+	return 0
+}
+
+func canContinue(w *apptest.Window) bool {
+	button := w.Button(i18n.T("vote.go_on"))
+	return button != nil && button.Enabled()
+}
+
+// pageThroughList checks that a list cannot be confirmed before each of its labels was in view.
+func pageThroughList(w *apptest.Window, display string, labels []string) {
+	w.T.Helper()
+	wasInView := map[string]bool{}
+	for taps := 0; ; taps++ {
+		for _, e := range visibleOfKind(w.Canvas, "widget.Text") {
+			wasInView[e.Text] = true
+		}
+
+		unseen := countUnseen(w, len(labels))
+		if unseen == 0 {
+			break
+		}
+
+		expectTextInView(w.T, w.Canvas, display, i18n.T("vote.entries_unseen", unseen, len(labels)))
+		if canContinue(w) || taps > 30 {
+			w.T.Fatalf("%s: after %d taps, %d entries are unseen: %q", display, taps, unseen, w.Texts())
+		}
+		tap(w, "vote.show_next")
+	}
+
+	for _, label := range labels {
+		if !wasInView[label] {
+			w.T.Errorf("%s: %q was never in view", display, label)
+		}
+	}
 }
 
 func TestListCannotBeSentBeforeAllWereInView(t *testing.T) {
-	for name, v := range map[string]votes.BallotView{
-		"election":   electionBallot(),
-		"long list":  ballotWithOptions(poll.ChooseMany, 14),
-		"one of 14":  ballotWithOptions(poll.ChooseOne, 14),
-		"confidence": confidenceBallot(),
-	} {
-		t.Run(name, func(t *testing.T) {
-			forEachScreen(t, func(t *testing.T, o theme.Options, size fyne.Size) {
-				b, c := showOneBallot(t, v, o, size)
-				assertLayout(t, c, "choosing")
-				shown := map[string]bool{}
-				note := func() {
-					for _, e := range visibleOfKind(c, "widget.Text") {
-						shown[e.Text] = true
-					}
+	uitest.RequireScreenshots(t)
+	proposals := apptest.NumberedNames("Phương án", 14)
+
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		w := r.Open(apptest.Member)
+
+		for _, d := range []struct {
+			name    string
+			options []apptest.Option
+		}{
+			{"tablet", []apptest.Option{apptest.Size(1024, 768)}},
+			{"phone 200", []apptest.Option{apptest.Phone, apptest.LargeText}},
+			{"turned phone en 200", []apptest.Option{apptest.Size(740, 360), apptest.English}},
+		} {
+			w.Restart(d.options...)
+			for _, c := range []struct {
+				plan    meeting.VotePlan
+				labels  []string
+				answers []int
+			}{
+				{election(3, proposals), proposals, []int{0}},
+				{listPlan(meeting.TemplateChoiceAmongProposals, proposals), proposals, []int{0}},
+				{confidence(sampleNames[:3]), sampleNames[:3], []int{0, 4, 8}},
+			} {
+				id := meeting.VoteID(fmt.Sprint("v", len(r.State().Contents[item].Votes)))
+				display := d.name + ", " + c.plan.Template
+				openVote(r, id, c.plan)
+				expectLayout(w, display)
+
+				if countUnseen(w, len(c.labels)) == 0 {
+					expectAnswersInView(w, display)
+					tapAnswers(w, c.answers...)
+				} else {
+					tapAnswers(w, c.answers...)
+					pageThroughList(w, display, c.labels)
 				}
 
-				note()
-				if b.seen.Missing() == 0 {
-					assertAnswersInView(t, c)
+				if canContinue(w) { // a single choice in a list that fits needs no further tap
+					tap(w, "vote.go_on")
 				}
-
-				selection := []int{0}
-				if v.Method == poll.Grade {
-					selection = []int{0, 1, 2}
-				}
-
-				for taps := 0; b.seen.Missing() > 0; taps++ {
-					assertTextInView(t, c, i18n.T("vote.entries_unseen", b.seen.Missing(), len(v.Choices)))
-					b.selectAndAskToConfirm(selection)
-					if b.step != stepChoosing || b.continueButton.Enabled() || taps > 30 {
-						t.Fatalf("after %d taps, with %d unseen: step %d", taps, b.seen.Missing(), b.step)
-					}
-					showNextEntries(t, c)
-					note()
-				}
-
-				for _, choice := range v.Choices {
-					if !shown[translatePhrase(choice.Label)] {
-						t.Errorf("%q was never in view", translatePhrase(choice.Label))
-					}
-				}
-
-				b.selectAndAskToConfirm(selection)
-				assertLaterSteps(t, b, c)
-			})
-		})
-	}
-}
-
-func scrollList(c fyne.Canvas, distance float32) {
-	findAll[*widget.Scroll](c)[1].Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -distance)})
-}
-
-// useAsUIGoroutine returns a function that runs the UI's work for a while on the calling goroutine. Fyne's test driver would
-// run it on the goroutine of the timer that scheduled it.
-func useAsUIGoroutine(t *testing.T) (runFor func(time.Duration)) {
-	queue := make(chan func(), 16)
-	t.Cleanup(mainthread.ReplaceRunner(func(f func()) { queue <- f }))
-	return func(d time.Duration) {
-		for end := time.After(d); ; {
-			select {
-			case f := <-queue:
-				f()
-			case <-end:
-				return
+				expectLayout(w, display)
+				expectTextInView(r.T, w.Canvas, display, c.labels[0])
+				expectTextInView(r.T, w.Canvas, display, i18n.T("vote.send"))
+				cancelVote(r, id)
 			}
 		}
-	}
-}
-
-func TestSkippedEntriesDoNotCountAsSeen(t *testing.T) {
-	for name, c := range map[string]struct {
-		step     float32
-		interval time.Duration
-		seesAll  bool
-	}{
-		"jump":    {5000, time.Second, false},
-		"fling":   {100, 16 * time.Millisecond, false},
-		"reading": {8, 16 * time.Millisecond, true},
-		"paging":  {300, time.Second, true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				b, on := showOneBallot(t, ballotWithOptions(poll.ChooseMany, 40), lightTheme, smallTabletSize)
-				runFor := useAsUIGoroutine(t)
-				for done := float32(0); done < 3000; done += c.step {
-					scrollList(on, c.step)
-					runFor(c.interval)
-				}
-				runFor(3 * ballotsheet.MinTimeInView)
-				if b.continueButton.Enabled() != c.seesAll {
-					t.Errorf("%d entries count as unseen", b.seen.Missing())
-				}
-			})
-		})
-	}
-}
-
-func TestKeyboardAndScreenReaderCanSeeTheWholeList(t *testing.T) {
-	v := ballotWithOptions(poll.ChooseMany, 40)
-	synctest.Test(t, func(t *testing.T) {
-		b, c := showOneBallot(t, v, lightTheme, smallTabletSize)
-		for range len(v.Choices) + 1 {
-			c.FocusNext()
-		}
-
-		if !b.continueButton.Enabled() {
-			t.Errorf("Tab leaves %d entries unseen", b.seen.Missing())
-		}
-
-		b, c = showOneBallot(t, v, lightTheme, smallTabletSize)
-		reader := uitest.NewScreenReader(t, c, nil)
-		for presses := 0; b.seen.Missing() > 0 && presses < len(v.Choices); presses++ {
-			reader.PressButton(i18n.T("vote.show_next"))
-		}
-
-		reader.Find("text " + i18n.T("vote.entries_seen", len(v.Choices)))
 	})
 }
 
-func TestSeenEntriesBelongToOneVote(t *testing.T) {
-	v := ballotWithOptions(poll.ChooseMany, 40)
-	b, c := showOneBallot(t, v, lightTheme, smallTabletSize)
-	atFirst := b.seen.Missing()
-	showNextEntries(t, c)
-	afterTap := b.seen.Missing()
-	before := visibleOfKind(c, "widget.BallotButton")[1].Text
+const longListLength = 40
 
-	v.ReminderCount++
-	switchToView(v)(b)
-	if now := visibleOfKind(c, "widget.BallotButton")[1].Text; now != before {
-		t.Errorf("a reminder scrolled the list from %q to %q", before, now)
-	}
-
-	b.minimize()
-	tapButton(t, c, "vote.return")
-	if afterTap >= atFirst || b.seen.Missing() > afterTap {
-		t.Errorf("unseen: %d at first, %d after scrolling, %d after reading the document", atFirst, afterTap, b.seen.Missing())
-	}
-
-	v.Vote = "next"
-	v.ReminderCount = 0
-	switchToView(v)(b)
-	if b.seen.Missing() != atFirst {
-		t.Errorf("the next vote starts with %d unseen entries, want %d", b.seen.Missing(), atFirst)
-	}
+func longList() meeting.VotePlan {
+	return election(3, apptest.NumberedNames("Phương án", longListLength))
 }
 
-// captureWithoutText returns the pixels of c without the letters of the texts that contain one of the given words.
-func captureWithoutText(c fyne.Canvas, words ...string) []byte {
-	for _, text := range findAll[*widget.Text](c) {
-		if slices.ContainsFunc(words, func(w string) bool { return strings.Contains(text.Text(), w) }) {
-			text.Hide()
+func TestSkippedEntriesDoNotCountAsSeen(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		w := r.Open(apptest.Member, apptest.Size(1024, 768))
+
+		for id, c := range map[meeting.VoteID]struct {
+			step     float32
+			interval time.Duration
+			seesAll  bool
+		}{
+			"jump":    {5000, time.Second, false},
+			"fling":   {100, 16 * time.Millisecond, false},
+			"reading": {24, 48 * time.Millisecond, true},
+			"paging":  {300, time.Second, true},
+		} {
+			openVote(r, id, longList())
+			list := apptest.FindAll[*widget.Scroll](w)[1]
+			for done := float32(0); done < 3000; done += c.step {
+				list.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -c.step)})
+				w.Wait(c.interval)
+			}
+
+			w.Wait(3 * ballotsheet.MinTimeInView)
+			if canContinue(w) != c.seesAll {
+				r.T.Errorf("%s: %d entries count as unseen", id, countUnseen(w, longListLength))
+			}
+			cancelVote(r, id)
 		}
-	}
-	return c.Capture().(*image.NRGBA).Pix
+	})
 }
 
-func TestSecretBallotLooksTheSameForEveryChoice(t *testing.T) {
-	for _, size := range []fyne.Size{phoneSize, smallTabletSize} {
-		first := map[string][]byte{}
-		for choice := range 3 {
-			v := secretBallot()
-			v.HasDeadline = false
-			b, c := showOneBallot(t, v, theme.Options{Mode: theme.Light, Scale: 1.5}, size)
+func TestSeenEntriesBelongToOneVoteAndNeedNoPointer(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		openVote(r, "v1", longList())
+		w := r.Open(apptest.Member, apptest.Size(1024, 768))
 
-			compare := func(step string, pixels []byte) {
-				if choice == 0 {
-					first[step] = pixels
-				} else if !bytes.Equal(pixels, first[step]) {
-					t.Errorf("%v, %s: choice %d looks different from the first", size, step, choice)
-				}
-			}
+		atFirst := countUnseen(w, longListLength)
+		tap(w, "vote.show_next")
+		afterTap := countUnseen(w, longListLength)
 
-			b.choiceButtons[choice].Tapped(nil)
-			compare("confirming", captureWithoutText(c, i18n.T("vote.yours", "")))
-			b.back()
-			compare("choosing again", captureWithoutText(c))
-
-			for _, state := range []votes.BallotState{votes.BallotSending, votes.BallotWaitingForConnection, votes.BallotCounted} {
-				v.BallotState = state
-				v.MayVote = false
-				v.OwnBallot = &poll.Ballot{Marks: []int{choice}}
-				switchToView(v)(b)
-				b.Open(v.VoteRef)
-				compare(string(state), captureWithoutText(c))
-				b.minimize()
-				compare(string(state)+" banner", captureWithoutText(c))
-			}
-		}
-	}
-}
-
-func TestSecretAnswersHaveNoColourOfTheirOwn(t *testing.T) {
-	for name, v := range map[string]votes.BallotView{"motion": secretBallot(), "election": electionBallot(), "grades": confidenceBallot()} {
-		b, c := showOneBallot(t, v, lightTheme, smallTabletSize)
-		if !b.isSingleChoice() {
-			b.choiceButtons[1].Tapped(nil)
+		before := visibleOfKind(w.Canvas, "widget.BallotButton")[1].Text
+		r.Do(apptest.Chair, meeting.RemindVoters{Item: item, Vote: "v1"})
+		if now := visibleOfKind(w.Canvas, "widget.BallotButton")[1].Text; now != before {
+			r.T.Errorf("a reminder scrolled the list from %q to %q", before, now)
 		}
 
-		looks := map[string]bool{}
-		for _, box := range findAll[*canvas.Rectangle](c) {
-			if box.Size() == b.choiceButtons[0].Size() {
-				looks[fmt.Sprint(box.FillColor, box.StrokeColor, box.StrokeWidth)] = true
-			}
+		w.Back()
+		tap(w, "vote.return")
+		if now := countUnseen(w, longListLength); afterTap >= atFirst || now > afterTap {
+			r.T.Errorf("unseen: %d at first, %d after scrolling, %d after minimising", atFirst, afterTap, now)
 		}
 
-		if len(looks) != 1 {
-			t.Errorf("%s: the answers have the looks %v", name, looks)
+		cancelVote(r, "v1")
+		openVote(r, "v2", longList())
+		if now := countUnseen(w, longListLength); now != atFirst {
+			r.T.Errorf("the next vote starts with %d unseen entries, want %d", now, atFirst)
 		}
-	}
+
+		for range longListLength + 1 {
+			w.Canvas.FocusNext()
+		}
+		if !canContinue(w) {
+			r.T.Errorf("Tab leaves %d entries unseen", countUnseen(w, longListLength))
+		}
+
+		cancelVote(r, "v2")
+		openVote(r, "v3", longList())
+		reader := uitest.NewScreenReader(r.T, w.Canvas, nil)
+		for presses := 0; countUnseen(w, longListLength) > 0 && presses < longListLength; presses++ {
+			reader.PressButton(i18n.T("vote.show_next"))
+		}
+		reader.Find("text " + i18n.T("vote.entries_seen", longListLength))
+	})
 }

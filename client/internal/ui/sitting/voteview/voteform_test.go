@@ -1,454 +1,404 @@
-package voteview
+package voteview_test
 
 import (
 	"fmt"
-	"reflect"
 	"testing"
-	"testing/synctest"
-	"time"
 
-	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/feature/admin"
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 )
 
-// testItem returns the agenda item whose votes are prepared.
-func testItem() agenda.ItemRow {
-	return agenda.ItemRow{ID: "i2", Number: "2", CanReadDocuments: true, Documents: []agenda.DocumentRow{
-		{Item: "i2", ID: "d1", Title: "Tờ trình về dự toán ngân sách địa phương năm 2027", Version: 2, PageCount: 12},
-		{Item: "i2", ID: "d2", Title: "Dự thảo Nghị quyết", Version: 1, PageCount: 4}}}
+const (
+	draftTitle = "Dự thảo Nghị quyết"
+	ruleName   = "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam"
+	ruleSource = "Quyết định số 12/2026/QĐ-UBND"
+)
+
+func committeeRule() roster.Rule {
+	return roster.Rule{
+		ID:     "r-1",
+		Name:   ruleName,
+		Source: ruleSource,
+		Date:   "2026-09-05",
+		Base:   roster.VoteBaseAllMembers,
+		Need:   roster.Fraction{Num: 1, Den: 2, More: true},
+		Quorum: roster.Fraction{Num: 2, Den: 3},
+	}
 }
 
-// testEligibleVoters returns the possible voters, including a guest. It also returns one stand-in (a person who attends
-// in place of a member) who may not vote.
-func testEligibleVoters() (e votes.EligibleVoters) {
-	for i, n := range sampleNames {
-		e.People = append(e.People, votes.EligibleVoter{
-			ID:       meeting.PersonID(fmt.Sprint("p", i)),
-			Name:     n,
-			Position: "Giám đốc Sở",
-			IsMember: i != 4,
-			IsGuest:  i == 4,
-		})
+// publishWithDraft publishes the sample meeting with a draft resolution of 4 pages.
+func publishWithDraft(r *apptest.Room) {
+	r.T.Helper()
+	r.PublishMeeting()
+	r.Do(apptest.Secretary, r.NewDocument(item, "draft", draftTitle, 4))
+}
+
+// startNewVote opens the form for a new vote and types the question.
+func startNewVote(w *apptest.Window) {
+	w.T.Helper()
+	tap(w, "vote.desk.add")
+	w.Fill(i18n.T("vote.desk.question"), question)
+}
+
+// saveOnlyVote saves the form, and returns the plan of the item's only vote, which it then removes.
+func saveOnlyVote(w *apptest.Window, in meeting.ItemID) meeting.VotePlan {
+	w.T.Helper()
+	tap(w, "common.save")
+	all := w.State().Contents[in].Votes
+	if len(all) != 1 {
+		w.T.Fatalf("the item has %d votes: %q", len(all), w.Texts())
 	}
 
-	e.StandIns = []votes.StandIn{{Name: "Hoàng Thị Lan Chi", StandsInFor: "Vũ Đức Thành"}}
-	return e
+	w.Do(apptest.Secretary, meeting.RemoveVote{Item: in, Vote: all[0].ID})
+	return all[0].Plan
 }
 
-// pickFromList opens a drop-down and picks one of its options.
-func pickFromList(t *testing.T, c fyne.Canvas, openerTitle, optionTitle string) {
-	t.Helper()
-	tapCard(t, c, i18n.T(openerTitle))
-	tapCard(t, c, i18n.T(optionTitle))
-}
-
-// tapCard taps the menu option, drop-down or card that shows the title.
-func tapCard(t *testing.T, c fyne.Canvas, title string) {
-	t.Helper()
-	for _, row := range findAll[*input.MenuRow](c) {
-		if row.Label() == title {
-			row.OnPress()
-			return
-		}
+func expectFormError(w *apptest.Window, text string) {
+	w.T.Helper()
+	tap(w, "common.save")
+	w.ExpectText(text)
+	if n := len(w.State().Contents[item].Votes); n != 0 {
+		w.T.Fatalf("%d votes were saved despite %q", n, text)
 	}
-
-	for _, field := range findAll[*input.DropDown](c) {
-		if field.Text() == title {
-			field.OnPress()
-			return
-		}
-	}
-
-	for _, card := range findAll[*widget.Card](c) {
-		if card.Data().Title == title && card.OnTapped != nil {
-			card.OnTapped()
-			return
-		}
-	}
-
-	t.Fatalf("no card %q", title)
 }
 
-// submitForm opens all settings of the vote form, calls the fill function to enter values, and saves the form. It returns the values
-// that the form sent.
-func submitForm(
-	t *testing.T,
-	f votes.VoteForm,
-	fill func(c fyne.Canvas),
-) (sent []votes.VoteForm, actions *fakeVotePanelActions, c fyne.Canvas) {
-	t.Helper()
-	actions = &fakeVotePanelActions{view: votesView()}
-	d, canvas := showSecretaryPanel(t, actions, lightTheme, tabletSize)
-	d.openForm("v1", f)
-	tapButton(t, canvas, "vote.desk.more")
-	fill(canvas)
-	tapButton(t, canvas, "common.save")
-	return actions.savedForms, actions, canvas
-}
-
-func resolutionForm() votes.VoteForm {
-	return votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Kind: meeting.Adoption, Mode: poll.NamesShownLive}
+func chooseTemplate(w *apptest.Window, template string) {
+	w.T.Helper()
+	w.Choose(i18n.T("vote.desk.template"), i18n.T("vote.template."+template))
 }
 
 func TestVoteFormOffersEverySetting(t *testing.T) {
-	usual := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamesShownLive)
-	for _, c := range []struct {
-		name string
-		form votes.VoteForm
-		do   func(c fyne.Canvas)
-		want func(f *votes.VoteForm)
-	}{
-		{"as proposed", resolutionForm(), func(fyne.Canvas) {}, func(*votes.VoteForm) {}},
-		{"about a page", resolutionForm(), func(c fyne.Canvas) {
-			pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
-			findFieldByLabel(t, c, "vote.desk.page").SetText(" 3 ")
-		}, func(f *votes.VoteForm) {
-			f.Document = "d2"
-			f.Page = 3
-		}},
-		{"about a document", resolutionForm(), func(c fyne.Canvas) { pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết") },
-			func(f *votes.VoteForm) { f.Document = "d2" }},
-		{"other answers", resolutionForm(), func(c fyne.Canvas) {
-			tapLabel(t, c, "Đồng ý / Không đồng ý / Phiếu trắng")
-		}, func(f *votes.VoteForm) { f.Settings.AnswerSetName = poll.AnswerSetCouncil }},
-		{"named people", resolutionForm(), func(c fyne.Canvas) {
-			tapButton(t, c, "vote.electors.named")
-			tapCard(t, c, sampleNames[0])
-			tapCard(t, c, sampleNames[3])
-			tapCard(t, c, sampleNames[0])
-			tapCard(t, c, sampleNames[4])
-		}, func(f *votes.VoteForm) {
-			f.Settings.Electors = meeting.NamedElectors
-			f.Settings.NamedVoters = []meeting.PersonID{"p3", "p4"}
-		}},
-		{"switches", resolutionForm(), func(c fyne.Canvas) {
-			for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.late", "vote.desk.auto_close"} {
-				tapButton(t, c, key)
-			}
-		}, func(f *votes.VoteForm) {
-			f.Settings.AllowChanges = false
-			f.Settings.AllowRemarks = true
-			f.Settings.AllowLateVoters = false
-			f.Settings.AutoClose = true
-		}},
-		{"time, without waiting", resolutionForm(), func(c fyne.Canvas) {
-			tapLabel(t, c, i18n.T("vote.desk.minutes", 3))
-			tapButton(t, c, "vote.desk.hold")
-		}, func(f *votes.VoteForm) {
-			f.TimeLimitSeconds = 180
-			f.Settings.WaitForDisconnected = false
-		}},
-		{"in secret", resolutionForm(), func(c fyne.Canvas) { tapButton(t, c, "vote.mode.secret") },
-			func(f *votes.VoteForm) {
-				f.Mode = poll.Secret
-				f.Settings.AllowChanges = false
-			}},
-		{"in secret and back", resolutionForm(), func(c fyne.Canvas) {
-			tapButton(t, c, "vote.mode.secret")
-			tapButton(t, c, "vote.mode.live")
-			tapButton(t, c, "vote.desk.names_after")
-		}, func(f *votes.VoteForm) { f.Mode = poll.NamesShownAfterResult }},
-		{"another kind keeps the people", resolutionForm(), func(c fyne.Canvas) {
-			tapButton(t, c, "vote.electors.named")
-			tapCard(t, c, sampleNames[1])
-			pickFromList(t, c, "vote.template.resolution", "vote.template.straw")
-		}, func(f *votes.VoteForm) {
-			f.Template = meeting.TemplateStrawPoll
-			f.Kind = ""
-			f.Mode = poll.NamesShownAfterResult
-			f.Settings.Electors = meeting.NamedElectors
-			f.Settings.NamedVoters = []meeting.PersonID{"p1"}
-		}},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			want := c.form
-			choices := usual
-			want.Settings = &choices
-			c.want(&want)
-			sent, _, _ := submitForm(t, c.form, c.do)
-			if len(sent) != 1 || !reflect.DeepEqual(sent[0], want) {
-				t.Errorf("sent %+v, want %+v with %+v", sent, want, want.Settings)
-			}
-		})
-	}
-}
-
-func TestVoteFormValidation(t *testing.T) {
-	for _, c := range []struct {
-		name, says string
-		do         func(c fyne.Canvas)
-	}{
-		{"a page beyond the document", i18n.T("vote.desk.page_range", 4), func(c fyne.Canvas) {
-			pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
-			findFieldByLabel(t, c, "vote.desk.page").SetText("5")
-		}},
-		{"no number of a page", i18n.T("vote.desk.page_range", 4), func(c fyne.Canvas) {
-			pickFromList(t, c, "vote.desk.no_document", "Dự thảo Nghị quyết")
-			findFieldByLabel(t, c, "vote.desk.page").SetText("ba")
-		}},
-		{"nobody who votes", i18n.T("vote.desk.need_elector"), func(c fyne.Canvas) {
-			tapButton(t, c, "vote.electors.named")
-		}},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			sent, _, canvas := submitForm(t, resolutionForm(), c.do)
-			if len(sent) != 0 || !showsText(canvas, c.says) {
-				t.Errorf("sent %+v, and %q is not said", sent, c.says)
-			}
-		})
-	}
-}
-
-// A secret vote offers no setting that could reveal who voted how.
-func TestSecretVoteFormHidesSettingsThatRevealVoters(t *testing.T) {
-	_, _, canvas := submitForm(t, resolutionForm(), func(c fyne.Canvas) {
-		tapButton(t, c, "vote.mode.secret")
-		for _, key := range []string{"vote.desk.changes", "vote.desk.remarks", "vote.desk.hold"} {
-			for _, b := range findAll[*widget.Button](c) {
-				if b.Label() == i18n.T(key) {
-					t.Errorf("it offers %q", b.Label())
-				}
+	apptest.Run(t, func(r *apptest.Room) {
+		publishWithDraft(r)
+		w := openDesk(r)
+		tapNames := func(names ...string) {
+			for _, name := range names {
+				w.Tap(name)
 			}
 		}
 
-		if !showsText(c, "Hoàng Thị Lan Chi (dự thay Vũ Đức Thành)") {
-			t.Error("who has no vote is not told")
+		for _, c := range []struct {
+			name string
+			do   func()
+			want func(p *meeting.VotePlan)
+		}{
+			{"as proposed", func() {}, func(*meeting.VotePlan) {}},
+			{
+				"a page, other answers and a time limit",
+				func() {
+					w.Fill(i18n.T("vote.desk.page"), " 3 ")
+					w.Tap("Đồng ý / Không đồng ý / Phiếu trắng")
+					w.Tap(i18n.T("vote.desk.minutes", 3))
+					tap(w, "vote.desk.hold")
+				},
+				func(p *meeting.VotePlan) {
+					p.About = meeting.PageRef{Document: "draft", Version: 1, Page: 3}
+					p.Poll.Options = poll.StandardAnswers(poll.AnswerSetCouncil, true)
+					p.Seconds = 180
+					p.WaitForOffline = false
+				},
+			},
+			{
+				"another document, named people and the switches",
+				func() {
+					w.Choose(i18n.T("vote.desk.draft"), "Phụ lục 1: Biểu thu, chi ngân sách")
+					tap(w, "vote.electors.named")
+					tapNames("Đỗ Khắc Tường", "Phạm Văn Bình", "Đỗ Khắc Tường", "Trần Thu Vân")
+					tap(w, "vote.desk.changes", "vote.desk.remarks", "vote.desk.late", "vote.desk.auto_close")
+				},
+				func(p *meeting.VotePlan) {
+					p.About.Document = apptest.BudgetAnnex
+					p.Electors = meeting.NamedElectors
+					p.Named = []meeting.PersonID{apptest.Member, apptest.Secretary}
+					p.Poll.AllowChanges = false
+					p.Poll.AllowRemarks = true
+					p.AllowLate = false
+					p.AutoClose = true
+				},
+			},
+			{
+				"in secret",
+				func() {
+					tap(w, "vote.mode.secret")
+					w.ExpectNoText(i18n.T("vote.desk.changes"), i18n.T("vote.desk.remarks"), i18n.T("vote.desk.hold"))
+				},
+				func(p *meeting.VotePlan) { p.Poll = secretMotion().Poll },
+			},
+			{
+				"in secret and back",
+				func() { tap(w, "vote.mode.secret", "vote.mode.live", "vote.desk.names_after") },
+				func(p *meeting.VotePlan) { p.Poll.Mode = poll.NamesShownAfterResult },
+			},
+			{
+				"a straw poll keeps the people and has no rule",
+				func() {
+					tap(w, "vote.electors.named")
+					tapNames("Phạm Văn Bình")
+					chooseTemplate(w, meeting.TemplateStrawPoll)
+					w.ExpectNoText(i18n.T("vote.desk.rule"))
+				},
+				func(p *meeting.VotePlan) {
+					*p = newPlan(meeting.TemplateStrawPoll)
+					p.About.Document = "draft"
+					p.Electors = meeting.NamedElectors
+					p.Named = []meeting.PersonID{apptest.Member}
+				},
+			},
+		} {
+			want := motion()
+			want.About.Document = "draft"
+			c.want(&want)
+
+			startNewVote(w)
+			tap(w, "vote.desk.more")
+			c.do()
+			if got := saveOnlyVote(w, item); fmt.Sprintf("%+v", got) != fmt.Sprintf("%+v", want) {
+				r.T.Errorf("%s: saved\n%+v, want\n%+v", c.name, got, want)
+			}
 		}
 	})
-
-	_ = canvas
 }
 
-func TestVoteFormDropsRemovedDocument(t *testing.T) {
-	f := resolutionForm()
-	f.Document = "gone"
-	f.Page = 3
-	sent, _, _ := submitForm(t, f, func(fyne.Canvas) {})
-	if len(sent) != 1 || sent[0].Document != "" || sent[0].Page != 0 {
-		t.Errorf("sent %+v", sent)
-	}
-}
+func TestVoteFormRefusesIncompleteInput(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		publishWithDraft(r)
+		w := openDesk(r)
 
-func TestOpenVoteFormFollowsDocumentsThatArrive(t *testing.T) {
-	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, lightTheme, tabletSize)
-	item := testItem()
-	all := item.Documents
-	arrive := func(documents ...agenda.DocumentRow) meeting.DocumentID {
-		item.Documents = documents
-		d.Refresh(d.meetingID, item)
-		return d.lastForm.form.Document
-	}
+		tap(w, "vote.desk.add", "vote.desk.more")
+		expectFormError(w, i18n.T("desk.needed"))
+		w.Fill(i18n.T("vote.desk.question"), "Bỏ Điều 3")
 
-	item.Documents = nil
-	d.Refresh(d.meetingID, item)
-	tapButton(t, canvas, "vote.desk.add")
-	if got := arrive(all[1]); got != all[1].ID || d.lastForm.form.Kind != meeting.Adoption {
-		t.Fatalf("the vote is about %q, want the adoption of the draft", got)
-	}
+		for _, page := range []string{"5", "ba"} {
+			w.Fill(i18n.T("vote.desk.page"), page)
+			expectFormError(w, i18n.T("vote.desk.page_range", 4))
+		}
 
-	tapButton(t, canvas, "vote.desk.more")
-	pickFromList(t, canvas, all[1].Title, i18n.T("vote.desk.no_document"))
-	if got := arrive(all...); got != "" {
-		t.Errorf("another upload replaced the user's choice with %q", got)
-	}
+		tap(w, "vote.kind.amendment")
+		w.Choose(i18n.T("vote.desk.draft"), i18n.T("vote.desk.no_document"))
+		expectFormError(w, i18n.T("vote.desk.need_draft"))
 
-	pickFromList(t, canvas, i18n.T("vote.desk.no_document"), all[0].Title)
+		w.Choose(i18n.T("vote.desk.draft"), draftTitle)
+		tap(w, "vote.electors.named")
+		expectFormError(w, i18n.T("vote.desk.need_elector"))
+		w.CheckCurrentLayout("form-more")
+
+		tap(w, "vote.electors.members")
+		if got := saveOnlyVote(w, item); got.Kind != meeting.Amendment || got.About.Document != "draft" {
+			r.T.Errorf("saved %+v", got)
+		}
+
+		startNewVote(w)
+		tap(w, "vote.desk.more")
+		chooseTemplate(w, meeting.TemplateElection)
+		expectFormError(w, i18n.T("vote.desk.need_option"))
+
+		w.Fill(i18n.T("vote.desk.person", 1), "An")
+		w.Fill(i18n.T("vote.desk.person", 2), "Bình")
+		w.Fill(i18n.T("vote.desk.seats"), "3")
+		expectFormError(w, i18n.T("vote.desk.seats_range"))
+		w.CheckCurrentLayout("form-election")
+
+		w.Fill(i18n.T("vote.desk.seats"), "1")
+		want := secretly(election(1, []string{"An", "Bình"}))
+		if got := saveOnlyVote(w, item); got.Kind != meeting.Election || !got.Poll.Equal(want.Poll) {
+			r.T.Errorf("saved %+v", got)
+		}
+	})
 }
 
 func TestNewVoteShowsThreeFields(t *testing.T) {
-	_, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, tabletSize)
-	tapButton(t, canvas, "vote.desk.add")
+	apptest.Run(t, func(r *apptest.Room) {
+		r.ChangeRoster(roster.SetRule{Rule: committeeRule()})
+		publishWithDraft(r)
+		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: apptest.Guest, StandInFor: apptest.Member}})
+		w := openDesk(r)
+		tap(w, "vote.desk.add")
 
-	if fields, lists := findAll[*input.TextField](canvas), findAll[*input.DropDown](canvas); len(fields) != 1 || len(lists) != 0 {
-		t.Errorf("%d text fields and %d drop-downs", len(fields), len(lists))
-	}
-
-	for key, want := range map[string]bool{
-		"vote.desk.mode": true, "vote.desk.method": true, "vote.kind.adoption": true,
-		"vote.desk.kind": false, "vote.desk.limit": false, "vote.desk.electors": false, "vote.without_body": false,
-	} {
-		if showsText(canvas, i18n.T(key)) != want {
-			t.Errorf("shows %q: want %t", i18n.T(key), want)
+		fields := apptest.FindAll[*input.TextField](w)
+		lists := apptest.FindAll[*input.DropDown](w)
+		if len(fields) != 1 || len(lists) != 0 {
+			r.T.Errorf("%d text fields and %d drop-downs", len(fields), len(lists))
 		}
-	}
+		w.ExpectNoText(i18n.T("vote.without_body"), i18n.T("vote.without_member_list"))
+		w.ExpectSnapshot("desk-form")
+
+		tap(w, "vote.desk.more")
+		w.ExpectText(i18n.T("vote.stand_in", "Châu Bảo Toàn", "Phạm Văn Bình"))
+		tap(w, "vote.template.resolution")
+		w.CheckCurrentLayout("form-kinds")
+
+		w.CheckLayouts("desk-form", func() {
+			selectItem(w, budgetTitle)
+			tap(w, "vote.desk.add")
+		})
+	})
+}
+
+func setBody(r *apptest.Room, body org.BodyID) {
+	r.T.Helper()
+	description := r.State().Description
+	description.Body = body
+	r.Do(apptest.Secretary, meeting.Describe{Description: description, WithoutBody: body == ""})
 }
 
 func TestNewVoteFollowsItsItemAndBody(t *testing.T) {
-	adoption := preparedVoteRow()
-	adoption.Kind = meeting.Adoption
-	council := votesView()
-	council.IsCouncil = true
-	rules := committeeRules()
-	special := rules.CustomRules[0].Rule
-	special.ID = "r-2"
-	special.Need = roster.Fraction{Num: 2, Den: 3}
-	rules.CustomRules = append(rules.CustomRules, admin.RuleRowOf(special))
+	apptest.Run(t, func(r *apptest.Room) {
+		special := committeeRule()
+		special.ID = "r-2"
+		special.Name = "Quy chế đặc biệt"
+		special.Need = roster.Fraction{Num: 2, Den: 3}
+		r.ChangeRoster(roster.SetRule{Rule: committeeRule()}, roster.SetRule{Rule: special})
+		publishWithDraft(r)
 
-	for name, c := range map[string]struct {
-		view      votes.VoteListView
-		item      meeting.ItemKind
-		documents int
-		kind      meeting.VoteKind
-		document  meeting.DocumentID
-	}{
-		"a draft resolution":    {votesView(), meeting.ItemDecide, 2, meeting.Adoption, "d2"},
-		"its second vote":       {votesView(adoption), meeting.ItemDecide, 2, meeting.Approval, ""},
-		"a report":              {votesView(), meeting.ItemReport, 1, meeting.Approval, ""},
-		"the opening":           {council, meeting.ItemOther, 0, meeting.Procedural, ""},
-		"a decision by council": {council, meeting.ItemDecide, 0, meeting.Adoption, ""},
-	} {
-		o := &fakeVotePanelActions{view: c.view, rules: rules}
-		d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
-		item := testItem()
-		item.Kind = c.item
-		item.Documents = item.Documents[:c.documents]
-		d.Refresh(d.meetingID, item)
+		w := r.Open(apptest.Secretary)
+		expectProposal := func(in meeting.ItemID, kind meeting.VoteKind, document meeting.DocumentID) meeting.VotePlan {
+			r.T.Helper()
+			selectItem(w, r.State().ItemDetails(in).Title)
+			startNewVote(w)
+			tap(w, "common.save")
 
-		tapButton(t, canvas, "vote.desk.add")
-		findAll[*input.TextField](canvas)[0].SetText("Thông qua")
-		tapButton(t, canvas, "common.save")
-		if f := o.savedForms; len(f) != 1 || f[0].Kind != c.kind || f[0].Document != c.document || f[0].Rule != "r-1" {
-			t.Errorf("%s: saved %+v", name, f)
+			all := r.State().Contents[in].Votes
+			got := all[len(all)-1].Plan
+			if got.Kind != kind || got.About.Document != document {
+				r.T.Errorf("the vote of item %s is a %s of %q, want a %s of %q", in, got.Kind, got.About.Document, kind, document)
+			}
+			return got
 		}
-	}
-}
 
-func TestFormWarnsOfABodyWithoutMemberList(t *testing.T) {
-	for _, lacksList := range []bool{false, true} {
-		view := votesView()
-		if lacksList {
-			view.BodyDoubt = meeting.NoMemberList
+		if rule := expectProposal(item, meeting.Adoption, "draft").Poll.Rule.Set; rule != "r-1" {
+			r.T.Errorf("the rule is %q", rule)
 		}
-		_, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: view}, lightTheme, tabletSize)
-		tapButton(t, canvas, "vote.desk.add")
-		if showsText(canvas, i18n.T("vote.without_member_list")) != lacksList {
-			t.Errorf("the list is missing: %t, but the warning says otherwise", lacksList)
-		}
-	}
+		expectProposal(item, meeting.Approval, "") // its second vote
+		expectProposal(apptest.ReportItem, meeting.Approval, "")
+
+		setBody(r, official.CouncilBody)
+		expectProposal(apptest.RestrictedItem, meeting.Procedural, "")
+		expectProposal(apptest.ReportItem, meeting.Adoption, "")
+
+		tap(w, "vote.desk.add")
+		w.ExpectText(i18n.T("vote.without_member_list"))
+	})
 }
 
 func TestVoteWithoutABodyWarnsFirst(t *testing.T) {
-	warning := i18n.T("vote.without_body")
-	view := votesView()
-	view.BodyDoubt = meeting.NoBody
-	_, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: view}, lightTheme, tabletSize)
-	tapButton(t, canvas, "vote.desk.add")
-	if !showsText(canvas, warning) {
-		t.Error("the form does not warn")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		setBody(r, "")
+		warning := i18n.T("vote.without_body")
 
-	for key, change := range map[string]func(*votes.VoteRow){
-		"vote.chair.open": func(r *votes.VoteRow) { r.CanOpen = true },
-		"vote.chair.pose": func(r *votes.VoteRow) { r.CanShowQuestion, r.IsManual = true, true },
-		"vote.ahead.send": func(r *votes.VoteRow) { r.CanOpen, r.IsWrittenOpinion = true, true },
-	} {
-		synctest.Test(t, func(t *testing.T) {
-			row := voteRow(change)
-			row.BodyDoubt = meeting.NoBody
-			o := &fakeVotePanelActions{view: votesView(row)}
-			c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
-			c.OpenVotePage(row.VoteRef)
-			time.Sleep(widget.DoubleTapGuardDelay)
+		w := openDesk(r)
+		tap(w, "vote.desk.add")
+		w.ExpectText(warning)
 
-			tapButton(t, canvas, key)
-			if len(o.calls) > 0 || canvas.Overlays().Top() == nil || !showsText(canvas, warning) {
-				t.Errorf("%s: sent %v without a question", key, o.calls)
-			}
-		})
-	}
-}
+		prepareVote(r, "hands", byHand(motionOn("Giơ tay thông qua")))
+		prepareVote(r, "v1", motion())
+		r.Do(apptest.Chair, meeting.PoseVote{Item: item, Vote: "v1"})
+		w = r.Open(apptest.Chair, apptest.Phone)
+		openList(w)
 
-func findFieldByLabel(t *testing.T, c fyne.Canvas, key string) *input.TextField {
-	t.Helper()
-	for _, f := range findAll[*input.TextField](c) {
-		if f.Label() == i18n.T(key) {
-			return f
+		for text, step := range map[string]string{"Giơ tay thông qua": "vote.chair.pose", question: "vote.chair.open"} {
+			w.Tap(text)
+			tap(w, step)
+			w.ExpectText(i18n.T("vote.chair.open_anyway"), warning)
+			tap(w, "common.cancel")
+			w.Back()
 		}
-	}
-	t.Fatalf("no field %q", i18n.T(key))
-	return nil
+		expectState(r, "hands", meeting.Prepared)
+		expectState(r, "v1", meeting.QuestionDisplayed)
+	})
 }
 
-func tapLabel(t *testing.T, c fyne.Canvas, label string) {
-	t.Helper()
-	for _, b := range findAll[*widget.Button](c) {
-		if b.Label() == label {
-			b.Tapped(nil)
-			return
-		}
-	}
+func TestCommitteeRuleCanBeChosenButReplacesNoChosenMajority(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.ChangeRoster(roster.SetRule{Rule: committeeRule()})
+		r.PublishWithoutDocuments()
+		w := openDesk(r)
 
-	if !uitest.TapText(c, label) {
-		t.Fatalf("no button or option %q", label)
-	}
-}
-
-func TestVoteFormScreenshots(t *testing.T) {
-	uitest.RequireScreenshots(t)
-	about := resolutionForm()
-	about.Document = "d1"
-	about.Page = 4
-	about.TimeLimitSeconds = 180
-	named := votes.Template(meeting.TemplateResolution).DefaultSettings(poll.NamesShownLive)
-	named.Electors = meeting.NamedElectors
-	named.NamedVoters = []meeting.PersonID{"p0", "p2"}
-	chosen := about
-	chosen.Settings = &named
-
-	for _, p := range []struct {
-		name     string
-		form     votes.VoteForm
-		size     fyne.Size
-		language i18n.Language
-		options  theme.Options
-		then     func(c fyne.Canvas)
-	}{
-		{"form-about", about, tabletSize, i18n.Vietnamese, lightTheme, nil},
-		{"form-about-phone-en", about, phoneSize, i18n.English, darkTheme, nil},
-		{"form-more", chosen, portraitSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
-		{
-			"form-more-phone",
-			chosen,
-			fyne.NewSize(360, 2400),
-			i18n.Vietnamese,
-			lightTheme,
-			func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") },
-		},
-		{
-			"form-more-200-dark",
-			chosen,
-			fyne.NewSize(1280, 2600),
-			i18n.Vietnamese,
-			theme.Options{Mode: theme.Dark, Scale: 2},
-			func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") },
-		},
-		{"form-kinds", about, portraitSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) {
-			tapButton(t, c, "vote.desk.more")
-			uitest.TapText(c, i18n.T("vote.template.resolution"))
-		}},
-		{"form-documents-phone", about, phoneSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) {
-			tapButton(t, c, "vote.desk.more")
-			tapCard(t, c, testItem().Documents[0].Title)
-		}},
-	} {
-		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, o, size)
-			d.openForm("v1", p.form)
-			if p.then != nil {
-				p.then(canvas)
+		for template, usesRule := range map[string]bool{"two_thirds": false, "present": false, "personnel": true} {
+			startNewVote(w)
+			tap(w, "vote.desk.more")
+			chooseTemplate(w, meeting.TemplateTwoThirds)
+			chooseTemplate(w, template)
+			tap(w, "vote.kind.removal")
+			if rule := saveOnlyVote(w, item).Poll.Rule.Set; (rule == "r-1") != usesRule {
+				r.T.Errorf("%s: the rule is %q", template, rule)
 			}
-			return canvas
-		})
-	}
+		}
+
+		prepareVote(r, "v1", motion())
+		tap(w, "common.edit", "vote.desk.more")
+		w.Choose(i18n.T("vote.desk.rule"), ruleName)
+		tap(w, "common.save")
+		if rule := voteOf(r, "v1").Plan.Poll.Rule.Set; rule != "r-1" {
+			r.T.Errorf("the rule is %q", rule)
+		}
+
+		r.ChangeRoster(roster.RemoveRule{Rule: "r-1"})
+		tap(w, "common.edit", "vote.desk.more")
+		w.ExpectText(ruleSource, i18n.T("vote.desk.rule_gone"))
+		w.Choose(i18n.T("vote.desk.rule"), ruleName+" ("+ruleSource+")")
+		if rule := saveOnlyVote(w, item).Poll.Rule.Set; rule != "r-1" {
+			r.T.Errorf("after its removal, the rule is %q", rule)
+		}
+	})
+}
+
+func TestOpenVoteFormFollowsTheDocuments(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishWithoutDocuments()
+		w := openDesk(r)
+		startNewVote(w)
+
+		r.Do(apptest.Secretary, r.NewDocument(item, "draft", draftTitle, 4))
+		w.ExpectText(i18n.JoinWithDots(i18n.T("vote.kind.adoption"), draftTitle))
+
+		tap(w, "vote.desk.more")
+		w.Choose(i18n.T("vote.desk.draft"), i18n.T("vote.desk.no_document"))
+		r.Do(apptest.Secretary, r.NewDocument(item, "annex", "Phụ lục 2", 4))
+		w.ExpectText(i18n.T("vote.desk.no_document")) // the user's choice stays
+
+		w.Choose(i18n.T("vote.desk.draft"), "Phụ lục 2")
+		w.Fill(i18n.T("vote.desk.page"), "3")
+		r.Do(apptest.Secretary, meeting.RemoveDocument{Item: item, Document: "annex"})
+		if got := saveOnlyVote(w, item).About; got != (meeting.PageRef{}) {
+			r.T.Errorf("the vote is about %+v, which was removed", got)
+		}
+	})
+}
+
+func TestVoteFormSurvivesARestartUnlessTheVoteHasChanged(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishWithoutDocuments()
+		w := openDesk(r)
+		expectAfterRestart := func(key, want string) {
+			r.T.Helper()
+			w.Restart()
+			selectItem(w, budgetTitle)
+			tap(w, key)
+			if got := w.Field(i18n.T("vote.desk.question")).Text(); got != want {
+				r.T.Errorf("the question is %q, want %q", got, want)
+			}
+		}
+
+		startNewVote(w)
+		tap(w, "vote.mode.secret")
+		expectAfterRestart("vote.desk.add", question)
+		if mode := saveOnlyVote(w, item).Poll.Mode; mode != poll.Secret {
+			r.T.Errorf("the mode is %q", mode)
+		}
+		expectAfterRestart("vote.desk.add", "")
+
+		w.Back()
+		prepareVote(r, "v1", motion())
+		tap(w, "common.edit")
+		w.Fill(i18n.T("vote.desk.question"), "Câu hỏi cũ")
+		prepareVote(r, "v1", motionOn("Câu hỏi của người khác"))
+		expectAfterRestart("common.edit", "Câu hỏi của người khác")
+	})
 }
