@@ -1,292 +1,192 @@
-package chairscreen
+package chairscreen_test
 
 import (
-	"fmt"
 	"slices"
+	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/device/devicetest"
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/feature/sitting/speakers"
-	"phonghop/client/internal/ui/display"
-	"phonghop/client/internal/ui/kit/clock"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/task"
 )
 
-// fakeSpeakerActions is a fake controller. It returns fixed views, records commands and answers with a preset error.
-type fakeSpeakerActions struct {
-	view             speakers.SpeakerQueueView
-	questions        speakers.QuestionsView
-	recordedCommands []string
-	err              error
+// startDiscussion lets the Reporter speak for five minutes while three people wait.
+func startDiscussion(r *apptest.Room) {
+	r.T.Helper()
+	r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.Reporter, Seconds: 300})
+	r.Do(apptest.ViceChair, meeting.RequestFloor{Item: item, Type: floor.PointOfOrder})
+	r.Do(apptest.Member, meeting.RequestFloor{Item: item, Type: floor.NewPoint, Topic: "Vốn cho trạm y tế xã"})
+	r.Do(apptest.Secretary, meeting.RequestFloor{Item: item, Type: floor.Reply})
 }
 
-var _ SpeakerQueueService = (*speakers.Service)(nil)
-
-func (f *fakeSpeakerActions) record(format string, args ...any) error {
-	f.recordedCommands = append(f.recordedCommands, fmt.Sprintf(format, args...))
-	return f.err
+// waitUntilSpoken lets time pass until the speaker has spoken for d.
+func waitUntilSpoken(r *apptest.Room, d time.Duration) {
+	r.Wait(time.Until(content(r).Floor.Speech.Since.Add(d)))
 }
 
-func (f *fakeSpeakerActions) Submit(meetingID string, cmd meeting.Command) error {
-	return f.record("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd}))
-}
+func TestOneTapCallsExtendsOrEndsASpeech(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		startDiscussion(r)
+		w := r.Open(apptest.Chair)
+		w.Tap(i18n.T("floor.waiting", 3))
 
-func (f *fakeSpeakerActions) SubmitTask(cmd task.Command) error {
-	return f.record("%s", devicetest.Call(cmd))
-}
-
-func (f *fakeSpeakerActions) Floor(string) speakers.SpeakerQueueView { return f.view }
-func (f *fakeSpeakerActions) SpeakerCandidates(string) []device.PersonRow {
-	return []device.PersonRow{
-		{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"},
-		{ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"},
-	}
-}
-func (f *fakeSpeakerActions) WithdrawRequestToSpeak(_ string, person meeting.PersonID, _ floor.Kind) error {
-	return f.record("drop %s", person)
-}
-func (f *fakeSpeakerActions) GiveFloor(_ string, person meeting.PersonID, asPresenter bool) error {
-	return f.record("give %s %t", person, asPresenter)
-}
-func (f *fakeSpeakerActions) ExtendSpeakingTime(_ string, extra time.Duration) error {
-	return f.record("extend %s", extra)
-}
-func (f *fakeSpeakerActions) EndSpeech(_ string, person meeting.PersonID) error {
-	return f.record("end %s", person)
-}
-func (f *fakeSpeakerActions) SetSpeechTimeLimit(_ string, limit time.Duration) {
-	f.record("each %s", limit)
-}
-
-func (f *fakeSpeakerActions) Questions(string) speakers.QuestionsView { return f.questions }
-func (f *fakeSpeakerActions) StartAnsweringQuestion(_ string, q floor.QuestionID) error {
-	return f.record("call %s", q)
-}
-
-// pendingQuestionView returns a view with one unanswered question.
-func pendingQuestionView() speakers.QuestionsView {
-	return speakers.QuestionsView{Enabled: true, Rows: []speakers.QuestionRow{{
-		ID:             "q1",
-		CanStartAnswer: true,
-		Asker:          device.PersonRow{ID: "anh", Name: "Phạm Thị Ngọc Ánh"},
-		Addressee:      device.PersonRow{ID: "ha", Name: "Lê Thu Hà"},
-		Text:           "Đề nghị cho biết vì sao tiến độ giải ngân vốn đầu tư công của thành phố đến nay mới đạt 52% kế hoạch, và giải pháp để hoàn thành trong quý IV?",
-	}}}
-}
-
-// discussionView returns a view with one speaker and three people waiting.
-func discussionView() speakers.SpeakerQueueView {
-	person := func(id, name, position string) device.PersonRow {
-		return device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}
-	}
-
-	return speakers.SpeakerQueueView{
-		Item:           "i2",
-		QueueLength:    3,
-		CanGiveFloor:   true,
-		CanAddSpeakers: true,
-		TimeLimit:      5 * time.Minute,
-		Speaker: speakers.Speaker{
-			PersonRow:   person("ha", "Lê Thu Hà", "Giám đốc Sở Tài chính"),
-			SpeechClock: agenda.SpeechClock{Since: uitest.In(-100 * time.Second), Limit: 5 * time.Minute},
-		},
-		Queue: []speakers.WaitingSpeaker{
-			{PersonRow: person("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra thành phố"), Kind: floor.PointOfOrder},
-			{
-				PersonRow:     person("anh", "Phạm Thị Ngọc Ánh", "Giám đốc Sở Y tế"),
-				Kind:          floor.NewPoint,
-				Topic:         "Vốn cho trạm y tế xã",
-				SpeakingStats: floor.SpeakingStats{Times: 2, Total: 6 * time.Minute},
-			},
-			{
-				PersonRow:     person("dung", "Hoàng Văn Dũng", "Giám đốc Sở Nông nghiệp và Môi trường"),
-				Kind:          floor.Reply,
-				SpeakingStats: floor.SpeakingStats{Times: 1, Total: 90 * time.Second},
-			},
-		},
-	}
-}
-
-// viewWithOneQueuedSpeaker returns a view with no speaker and one person waiting.
-func viewWithOneQueuedSpeaker() speakers.SpeakerQueueView {
-	v := discussionView()
-	v.Speaker = speakers.Speaker{}
-	v.Queue = v.Queue[1:2]
-	v.QueueLength = 1
-	return v
-}
-
-func longQueueView() speakers.SpeakerQueueView {
-	v := discussionView()
-	v.Speaker.Since = uitest.In(-320 * time.Second)
-	v.QueueClosed = true
-
-	for n := range 20 {
-		w := v.Queue[2]
-		w.ID = meeting.PersonID(fmt.Sprint("p", n))
-		v.Queue = append(v.Queue, w)
-	}
-
-	v.QueueLength = len(v.Queue)
-	return v
-}
-
-func emptyQueueView() speakers.SpeakerQueueView {
-	return speakers.SpeakerQueueView{Item: "i2", CanGiveFloor: true, CanAddSpeakers: true}
-}
-
-func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne.Size) (*floorSection, fyne.Canvas) {
-	t.Helper()
-	uitest.App(o)
-	c := newFloorSection(r, r, "m", func(error) {})
-	stack := pane.NewStack(widget.NewScroll(widget.WithPadding(16, 16, widget.Column(16, c.Object(), c.QuestionsObject()))))
-	c.Attach(stack)
-	c.Refresh()
-	w := test.NewTempWindow(t, stack.Object())
-	w.SetPadded(false)
-	w.Resize(size)
-
-	return c, w.Canvas()
-}
-
-func TestFloorScreenshots(t *testing.T) {
-	uitest.RequireScreenshots(t)
-	column := fyne.NewSize(360, 800)
-	tablet := fyne.NewSize(1280, 800)
-	light := theme.Options{Mode: theme.Light}
-	for _, p := range []struct {
-		name     string
-		view     func() speakers.SpeakerQueueView
-		size     fyne.Size
-		language i18n.Language
-		options  theme.Options
-		then     func(*floorSection)
-	}{
-		{"speaking", discussionView, column, i18n.Vietnamese, light, nil},
-		{"speaking-en-dark", discussionView, column, i18n.English, theme.Options{Mode: theme.Dark}, nil},
-		{"crowded", longQueueView, column, i18n.Vietnamese, light, nil},
-		{"quiet", emptyQueueView, column, i18n.Vietnamese, light, nil},
-		{"asked", viewWithOneQueuedSpeaker, column, i18n.Vietnamese, light, nil},
-		{"question", viewWithOneQueuedSpeaker, tablet, i18n.Vietnamese, light, func(c *floorSection) { c.openQuestion("q1") }},
-		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *floorSection) { c.OpenWaitingSpeaker("anh", floor.NewPoint) }},
-		{"enter", discussionView, tablet, i18n.Vietnamese, light, (*floorSection).openAddSpeakerPage},
-		{"options", discussionView, tablet, i18n.Vietnamese, light, (*floorSection).openQueueOptions},
-	} {
-		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			r := &fakeSpeakerActions{view: p.view()}
-			if r.view.Speaker.ID == "" && r.view.QueueLength == 1 {
-				r.questions = pendingQuestionView()
-			}
-			c, canvas := showSection(t, r, o, size)
-			if p.then != nil {
-				p.then(c)
-			}
-			return canvas
-		})
-	}
-}
-
-// visibleButtons returns the visible buttons inside an object.
-func visibleButtons(o fyne.CanvasObject) (out []*widget.Button) {
-	if !o.Visible() {
-		return nil
-	}
-	if b, ok := o.(*widget.Button); ok {
-		return []*widget.Button{b}
-	}
-
-	switch o := o.(type) {
-	case *fyne.Container:
-		for _, child := range o.Objects {
-			out = append(out, visibleButtons(child)...)
+		// A rebuild would cancel a tap in progress.
+		before := apptest.FindAll[fyne.Widget](w)
+		waitUntilSpoken(r, 11*time.Second)
+		w.ExpectText(i18n.T("floor.left", "4:49"))
+		if !slices.Equal(before, apptest.FindAll[fyne.Widget](w)) {
+			r.T.Error("the clock has rebuilt the page")
 		}
-	case fyne.Widget:
-		for _, child := range test.WidgetRenderer(o).Objects() {
-			out = append(out, visibleButtons(child)...)
-		}
-	}
+		w.CheckCurrentLayout("speaking")
 
-	return out
+		w.Tap(i18n.T("floor.extend", 2))
+		if got := content(r).Floor.Speech.Seconds; got != 420 {
+			r.T.Errorf("the limit is %d s", got)
+		}
+
+		r.Do(apptest.Chair, meeting.LimitSpeech{Item: item, Person: apptest.Reporter, Seconds: 65})
+		isLastMinute := func(c *widget.Chip) bool { return strings.Contains(c.Name(), "0:") && c.Kind() == widget.ChipWaiting }
+		if !slices.ContainsFunc(apptest.FindAll[*widget.Chip](w), isLastMinute) {
+			r.T.Errorf("the last minute is not marked: %q", w.Texts())
+		}
+
+		w.Tap(i18n.T("floor.invite", "đồng chí Lưu Thị Hoài Ngân"))
+		expectSpeaker(r, apptest.ViceChair)
+		tap(w, "floor.end")
+		expectSpeaker(r, "")
+	})
 }
 
-// pressFloorButton waits until the button's double-tap protection has ended, and then taps the button.
-func pressFloorButton(t *testing.T, c fyne.Canvas, label string) {
-	t.Helper()
-	time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
-	for _, b := range visibleButtons(c.Content()) {
-		if b.Label() == label {
-			test.Tap(b)
-			return
-		}
-	}
+func TestChairManagesTheQueue(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		w := r.Open(apptest.Chair)
+		w.Tap(i18n.T("floor.waiting", 0))
+		w.ExpectText(i18n.T("floor.none"))
 
-	t.Fatalf("no button says %q", label)
+		tap(w, "floor.options", "floor.list_closed")
+		w.CheckCurrentLayout("options")
+		w.Back()
+		w.ExpectText(i18n.T("floor.closed"))
+
+		tap(w, "floor.enter")
+		w.CheckCurrentLayout("enter")
+		w.Tap("Phạm Văn Bình")
+		expectInView(w, "Giám đốc Sở Xây dựng") // the unit belongs to the position
+
+		w.Tap("Phạm Văn Bình")
+		w.ExpectText(i18n.T("floor.not_spoken"))
+		w.CheckCurrentLayout("one")
+		tap(w, "floor.invite_short")
+		expectSpeaker(r, apptest.Member)
+	})
 }
 
-func TestOneTapLetsNextPersonSpeak(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		r := &fakeSpeakerActions{view: discussionView()}
-		_, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
-		pressFloorButton(t, on, i18n.T("floor.invite", "đồng chí Nguyễn Quốc Bảo"))
-		pressFloorButton(t, on, i18n.T("floor.extend", 2))
-		pressFloorButton(t, on, i18n.T("floor.end"))
-		if want := []string{"give bao false", "extend 2m0s", "end ha"}; !slices.Equal(r.recordedCommands, want) {
-			t.Errorf("asked %q, want %q", r.recordedCommands, want)
+// Two people have the same name, so only the step changes, and not the label.
+func TestKeyboardCallsOnlyTheSpeakerWhoWasShown(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		namesakes := r.AddMembers("Phạm Thị Ánh", "Phạm Thị Ánh")
+		askToSpeak(r, namesakes...)
+		w := r.Open(apptest.Chair)
+
+		big := w.Button(i18n.T("chair.call", "đồng chí Phạm Thị Ánh"))
+		for n := 0; n < 40 && !big.HasFocus; n++ {
+			w.Canvas.FocusNext()
+		}
+
+		w.Canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+		w.Wait(widget.DoubleTapGuardDelay / 2)
+		w.PressKey(fyne.KeyReturn)
+		expectSpeaker(r, namesakes[0])
+
+		w.PressKey(fyne.KeyReturn)
+		expectSpeaker(r, namesakes[1])
+	})
+}
+
+func TestChairCallsQuestionsAndMarksThemAnswered(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		askReporter(r, apptest.Member, "Bao giờ hoàn thành?")
+		askReporter(r, apptest.ViceChair, "Ở đâu?")
+		w := r.Open(apptest.Chair)
+		call := func(text string) {
+			w.Tap(i18n.T("question.waiting", 2))
+			w.Tap(text)
+			w.Tap(i18n.T("question.call", "đồng chí Lê Thu Hà"))
+		}
+
+		call("Bao giờ hoàn thành?")
+		expectSpeaker(r, apptest.Reporter)
+		w.ExpectText("Bao giờ hoàn thành?", i18n.T("question.from_to", "Phạm Văn Bình", "Lê Thu Hà")) // in place of a page
+
+		call("Ở đâu?")
+		w.ExpectText("Phạm Văn Bình: Bao giờ hoàn thành?\nLưu Thị Hoài Ngân: Ở đâu?")
+
+		w.Tap(i18n.T("question.waiting", 2))
+		w.CheckCurrentLayout("questions")
+		w.Tap("Ở đâu?")
+		w.CheckCurrentLayout("question")
+		tap(w, "question.settle")
+		if q, _ := content(r).Floor.Question(floor.QuestionID(apptest.ViceChair)); q.State != floor.Answered {
+			r.T.Errorf("the question is %q", q.State)
 		}
 	})
 }
 
-// A tick of the speaker's timer must not rebuild the section, because a rebuild would cancel a tap in progress.
-func TestClockTickDoesNotRebuild(t *testing.T) {
-	r := &fakeSpeakerActions{view: discussionView()}
-	c, _ := showSection(t, r, theme.Options{}, fyne.NewSize(360, 800))
-	later := uitest.In(time.Second)
-	frozen := clock.Now
-	clock.Now = func() time.Time { return later }
-	defer func() { clock.Now = frozen }()
-
-	if c.Refresh() {
-		t.Error("a second built the list again")
-	}
-
-	text := c.speakerTimerChip.Name()
-	kind := c.speakerTimerChip.Kind()
-	if text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
-		t.Errorf("the clock says %q", text)
-	}
-	if _, kind := display.SpeakerTime(r.view.Speaker.SpeechClock, uitest.In(140*time.Second)); kind != widget.ChipWaiting {
-		t.Error("the last minute is not told")
-	}
+// inviteFourGuests leaves two guests outside, calls one, and has one in the room.
+func inviteFourGuests(r *apptest.Room) []meeting.PersonID {
+	r.T.Helper()
+	guests := inviteGuests(r, "Vũ Thị Mời", "Đỗ Văn Chờ", "Nguyễn Hoàng Phương Thảo", "Lê Văn Trọng")
+	r.Do(apptest.Chair,
+		meeting.SetGuestPresence{Item: item, People: guests[1:], As: attendance.CalledIntoRoom},
+		meeting.SetGuestPresence{Item: item, People: guests[1:2], As: attendance.Left},
+		meeting.SetGuestPresence{Item: item, People: guests[3:], As: attendance.Present},
+	)
+	return guests
 }
 
-func TestChairCallsQuestionAndMarksItAnswered(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		r := &fakeSpeakerActions{view: viewWithOneQueuedSpeaker(), questions: pendingQuestionView()}
-		c, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
-		c.openQuestion("q1")
-		pressFloorButton(t, on, i18n.T("question.call", "đồng chí Lê Thu Hà"))
-		r.questions.Rows[0].BeingAnswered = true
-		c.Refresh()
-		c.openQuestion("q1")
-		pressFloorButton(t, on, i18n.T("question.settle"))
-
-		want := devicetest.Calls("call q1", meeting.MarkQuestionAnswered{Item: "i2", Question: "q1"})
-		if !slices.Equal(r.recordedCommands, want) {
-			t.Errorf("asked %q, want %q", r.recordedCommands, want)
+func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		guests := inviteFourGuests(r)
+		w := r.Open(apptest.Chair)
+		expectGuests := func(want ...attendance.Presence) {
+			r.T.Helper()
+			for i, guest := range guests {
+				if got := r.State().Items[item].Guests.LatestEntry(guest).As; got != want[i] {
+					r.T.Errorf("guest %d is %q, want %q", i, got, want[i])
+				}
+			}
 		}
+
+		tap(w, "common.more")
+		w.Tap(i18n.T("guests.title", 2))
+		w.CheckCurrentLayout("guests")
+		tap(w, "guests.each")
+		w.CheckCurrentLayout("guests-each")
+		w.Back()
+
+		tap(w, "guests.dismiss", "guests.in")
+		expectGuests("", attendance.Left, attendance.Present, attendance.Left)
+		tap(w, "guests.call")
+		expectGuests(attendance.CalledIntoRoom, attendance.CalledIntoRoom, attendance.Present, attendance.CalledIntoRoom)
+
+		inviteGuests(r, apptest.NumberedNames("Trần Thị Bích", 10)...)
+		w.ExpectText("và 2 đại biểu khác")
+
+		deputy := meeting.Participant{Person: apptest.ViceChair, Roles: []meeting.Role{meeting.Chair}, Member: true}
+		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: deputy})
+		r.Do(apptest.Chair, meeting.PassChair{To: apptest.ViceChair})
+		w.ExpectText("Vũ Thị Mời")
+		w.ExpectNoText(i18n.T("guests.call"))
 	})
 }

@@ -1,0 +1,282 @@
+package chairscreen_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+)
+
+const busyQueueLength = 20
+
+// makeBusy adds a speaker, a long queue, and every other kind of thing that can wait for the chair. Each kind has a different count.
+// It returns the members in the queue.
+func makeBusy(r *apptest.Room) []meeting.PersonID {
+	r.T.Helper()
+	waiting := r.AddMembers(slices.Repeat([]string{"Phạm Thị Ngọc Ánh"}, busyQueueLength)...)
+	r.Do(apptest.Secretary, meeting.RecordPresence{People: waiting, As: attendance.Present})
+	r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.ViceChair, Seconds: 300})
+	askToSpeak(r, waiting...)
+
+	for _, asker := range waiting[:3] {
+		askReporter(r, asker, "Vì sao giải ngân chậm?")
+	}
+	for _, person := range waiting[:2] {
+		r.Do(person, meeting.RequestPresenter{Item: item})
+	}
+
+	inviteGuests(r, "Vũ Thị Mời", "Đỗ Văn Chờ", "Nguyễn Hoàng Phương Thảo", "Lê Văn Trọng")
+	prepareVote(r, false)
+	r.Do(apptest.Secretary,
+		meeting.RecordConclusion{Item: apptest.ReportItem, Text: "Thống nhất."},
+		meeting.SetScript{Item: item, Text: "Mời Sở Tài chính trình bày trong 10 phút."},
+		meeting.Announce{Notice: "n", To: apptest.Chair, Text: "Khách đã đến."},
+	)
+	return waiting
+}
+
+// expectWaitingBar checks that a bar in view has the counts of makeBusy.
+func expectWaitingBar(w *apptest.Window) {
+	w.T.Helper()
+	for _, e := range uitest.VisibleElements(w.Canvas) {
+		if e.Kind != "chairscreen.WaitingBar" {
+			continue
+		}
+
+		for _, count := range []string{"20", "4", "3", "2", "1"} {
+			if !slices.Contains(strings.Fields(e.Text), count) {
+				w.T.Errorf("%v: the count %s is missing from %q", w.Canvas.Size(), count, e.Text)
+			}
+		}
+		return
+	}
+
+	w.T.Errorf("%v: what waits for the chair is not in view", w.Canvas.Size())
+}
+
+func TestWhateverWaitsIsInViewAndOpensItsDetails(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		makeBusy(r)
+		w := r.Open(apptest.Chair)
+		details := map[string]string{
+			i18n.T("floor.waiting", busyQueueLength): i18n.T("floor.extend", 2),
+			i18n.T("question.waiting", 3):            "giải ngân",
+			i18n.T("waiting.guests", 4):              "Vũ Thị Mời",
+			i18n.T("waiting.notices", 1):             "Khách đã đến.",
+			"Thông qua kế hoạch vốn?":                i18n.T("vote.state.prepared"),
+		}
+
+		for _, size := range uitest.ReferenceSizes {
+			w.Restart(apptest.Size(size.Width, size.Height))
+			uitest.AssertAccessible(r.T, w.Canvas)
+			if size.Width < size.Height {
+				expectWaitingBar(w)
+				openPanel(w)
+			}
+
+			expectInView(w, slices.Collect(maps.Keys(details))...)
+			expectInView(w, "Lưu Thị Hoài Ngân", "4:", "Ngọc Ánh")
+			expectInView(w, i18n.T("chair.draft_of", 1), i18n.T("chair.wishes", 2), i18n.T("script.title"))
+
+			w.Tap(i18n.T("chair.wishes", 2))
+			expectWaitingBar(w)
+			w.Back()
+		}
+
+		for row, detail := range details {
+			openPanel(w)
+			w.Tap(row)
+			expectInView(w, detail)
+			w.Back()
+		}
+	})
+}
+
+func TestLiveUpdatesMoveNeitherThePageNorTheBigButtonNorARow(t *testing.T) {
+	for _, size := range uitest.ReferenceSizes {
+		t.Run(fmt.Sprint(size), func(t *testing.T) {
+			apptest.Run(t, func(r *apptest.Room) {
+				openSittingWithPage(r)
+				w := r.Open(apptest.Chair, apptest.Size(size.Width, size.Height))
+				positionOf := fyne.CurrentApp().Driver().AbsolutePositionForObject
+
+				big := w.Button(i18n.T("chair.next_item", 3))
+				layout := func() []any {
+					page := apptest.FindAll[*pageview.PageView](w)[0]
+					return []any{page, page.Size(), big.Size(), positionOf(big)}
+				}
+				quiet := layout()
+
+				r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.Reporter, Seconds: 300})
+				askToSpeak(r, apptest.Member)
+				r.Do(apptest.Secretary, meeting.SetScript{Item: item, Text: "Mời Sở Tài chính trình bày."})
+				if !slices.Equal(quiet, layout()) {
+					r.T.Errorf("the layout changes from %v to %v", quiet, layout())
+				}
+
+				controls := apptest.FindAll[fyne.Widget](w)
+				waitUntilSpoken(r, 11*time.Second)
+				expectInView(w, "4:49")
+				if !slices.Equal(controls, apptest.FindAll[fyne.Widget](w)) {
+					r.T.Error("the clock is not updated in place")
+				}
+
+				openPanel(w)
+				rows := func() (out []string) {
+					for _, card := range apptest.FindAll[*widget.Card](w) {
+						isHeading := strings.HasPrefix(card.Data().Title, i18n.T("floor.waiting", "")) // it counts the arrivals
+						if !isHeading {
+							out = append(out, fmt.Sprintf("%s %.0f", card.Data().Title, positionOf(card).Y))
+						}
+					}
+					return out
+				}
+				before := rows()
+				askToSpeak(r, apptest.ViceChair)
+				askReporter(r, apptest.Member, "Vì sao giải ngân chậm?")
+
+				after := rows()
+				hasMoved := func(row string) bool { return !slices.Contains(after, row) }
+				if len(after) != len(before)+2 || slices.ContainsFunc(before, hasMoved) {
+					r.T.Errorf("the rows change from %q to %q", before, after)
+				}
+			})
+		})
+	}
+}
+
+func TestSnapshots(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		openSittingWithPage(r)
+		w := r.Open(apptest.Chair)
+		w.ExpectSnapshot("sitting")
+		w.Restart(apptest.Size(360, 640))
+		w.ExpectSnapshot("sitting-phone")
+		w.Restart(apptest.Size(1280, 800), apptest.English, apptest.Dark)
+		w.ExpectSnapshot("sitting-en-dark")
+
+		inviteFourGuests(r)
+		w.Restart(apptest.Size(360, 640))
+		tap(w, "common.more")
+		w.Tap(i18n.T("guests.title", 2))
+		w.ExpectSnapshot("guests-phone-en-dark")
+
+		startDiscussion(r)
+		w.Restart(apptest.Size(360, 800))
+		openPanel(w)
+		w.Tap(i18n.T("floor.waiting", 3))
+		waitUntilSpoken(r, 20*time.Second)
+		w.ExpectSnapshot("speaking-en-dark")
+
+		askReporter(r, apptest.Member, "Đề nghị cho biết vì sao tiến độ giải ngân vốn đầu tư công của thành phố đến nay mới đạt 52% "+
+			"kế hoạch, và giải pháp để hoàn thành trong quý IV?")
+		w = r.Open(apptest.Chair, apptest.Size(360, 800))
+		openPanel(w)
+		w.Tap(i18n.T("question.waiting", 1))
+		w.ExpectSnapshot("asked")
+
+		w.Restart(apptest.Size(1280, 800))
+		r.Stall()
+		w.Go(route.ChairConsole{Meeting: "other"})
+		w.ExpectSnapshot("arriving")
+	})
+}
+
+func TestBusyConsoleBesideAPage(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		openSittingWithPage(r)
+		waiting := makeBusy(r)
+		w := r.Open(apptest.Chair, apptest.Size(1024, 768))
+		waitUntilSpoken(r, 5*time.Second)
+		w.ExpectSnapshot("busy-1024")
+
+		// The wide desktop is left out, because its page takes seconds to render.
+		w.Type("p") // the pen
+		w.ForEachDisplay(uitest.Devices[1:], func(display string) {
+			for _, problem := range uitest.LayoutProblems(w.Canvas) {
+				r.T.Errorf("with the pen, %s: %s", display, problem)
+			}
+		})
+
+		r.Do(apptest.Chair, meeting.CallQuestion{Item: item, Question: floor.QuestionID(waiting[0])})
+		expectInView(w, "Vì sao giải ngân chậm?")
+	})
+}
+
+func TestBusyConsoleIsNotClippedAndShowsTheTurnout(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		waiting := makeBusy(r)
+		w := r.Open(apptest.Chair)
+
+		// Between its ticks, a clock that is drawn again shows the next second.
+		since := content(r).Floor.Speech.Since
+		w.CheckLayouts("busy", func() { w.Wait(time.Second - time.Since(since)%time.Second) })
+
+		r.Do(apptest.Chair, meeting.OpenVote{Item: item, Vote: "v1"})
+		approve(r, append(waiting[:11], apptest.Chair)...)
+		w.Restart()
+		expectInView(w, i18n.T("vote.turnout", 12, 24))
+		w.Tap(i18n.T("chair.wishes", 2))
+		expectInView(w, "12/24")
+	})
+}
+
+func TestLongestTextsAreNotClipped(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	sentence := strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10))
+	word := strings.Repeat("ượng", 125)
+
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		person := r.AddMembers(strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7)))[0]
+		unit := strings.Repeat("ượng", roster.MaxUnit/4)
+		for id, title := range map[meeting.ItemID]string{item: word, nextItem: sentence} {
+			details := meeting.ItemDetails{Title: title, Unit: unit, Reporter: person}
+			r.Do(apptest.Secretary, meeting.ChangeItem{ID: id, Type: meeting.ItemReport, Details: details, Minutes: 30})
+		}
+		for _, title := range apptest.NumberedNames("Nội dung", 10) {
+			id := meeting.ItemID(fmt.Sprint("more-", len(r.State().Agenda)))
+			details := meeting.ItemDetails{Title: title}
+			r.Do(apptest.Secretary, meeting.AddItem{ID: id, Type: meeting.ItemOther, Minutes: 99, Details: details})
+		}
+		r.Do(apptest.Chair, meeting.GivePresenter{Item: item, To: person})
+		r.AdvanceClock(47 * time.Minute)
+
+		w := r.Open(apptest.Chair)
+		w.ExpectText(i18n.T("chair.over_by", 17))
+		w.CheckCurrentLayout("overfull")
+
+		tap(w, "common.more")
+		w.CheckCurrentLayout("more")
+		tap(w, "presenter.give")
+		w.CheckCurrentLayout("presenter")
+		w.Back()
+
+		tap(w, "common.more", "chair.close_meeting")
+		w.CheckCurrentLayout("close-long")
+		w.Back()
+
+		w.CheckLayouts("item", func() { openItem(w, sentence) })
+		tap(w, "chair.postpone")
+		w.CheckCurrentLayout("reason")
+	})
+}
