@@ -1,64 +1,72 @@
-package attendancescreen
+package attendancescreen_test
 
 import (
-	"slices"
 	"testing"
-	"time"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/sitting/rollcall"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
 
-// A guest who is called into the meeting room sees a prompt on every screen. The guest can confirm or postpone
-// entering.
+// A guest who is called into the meeting room sees a prompt on every screen, and can confirm or postpone entering.
 func TestGuestCallPrompt(t *testing.T) {
-	f := screentest.SignedInFake()
-	to := rollcall.RequestForGuestToEnter{
-		Meeting:       "m",
-		Item:          "i3",
-		ItemNumber:    "3",
-		FormOfAddress: meeting.SirMadam,
-		Since:         time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local),
-	}
-
-	f.GuestCall = to
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.AssertScreenshot("called-tablet")
-	if !s.ShowsText("Mời ông, bà vào phòng họp: nội dung 3") {
-		t.Error("the prompt does not use the meeting's form of address (ông, bà)")
-	}
-
-	s.Tap("Để sau")
-	if s.ShowsText("vào phòng họp") {
-		t.Error("the prompt remains after being postponed")
-	}
-
-	for _, stage := range []device.SignInStage{device.StageLocked, device.StageSignIn} {
-		f.CurrentSignInStage = stage
-		s.Update()
-		f.CurrentSignInStage = device.StageSignedIn
-		s.Update()
-		if shown := s.ShowsText("vào phòng họp"); shown != (stage == device.StageSignIn) {
-			t.Errorf("after the stage %s, the postponed prompt is shown: %t", stage, shown)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		setAddress := func(form meeting.FormOfAddress) {
+			description := r.State().Description
+			description.Address = form
+			r.Do(apptest.Secretary, meeting.Describe{Description: description})
 		}
-	}
+		setGuest := func(as attendance.Presence) {
+			r.Do(apptest.Chair, meeting.SetGuestPresence{Item: apptest.BudgetItem, As: as})
+		}
 
-	to.FormOfAddress = meeting.Comrade
-	to.Since = to.Since.Add(time.Minute)
-	f.GuestCall = to
-	s.Update()
-	if !s.ShowsText("Mời đại biểu vào phòng họp: nội dung 3") {
-		t.Error("a guest must be addressed as đại biểu, not đồng chí")
-	}
+		r.Do(apptest.Secretary,
+			meeting.SetParticipant{Participant: meeting.Participant{Person: apptest.Guest, Roles: []meeting.Role{meeting.Guest}}},
+			meeting.SetAudience{ID: apptest.BudgetItem, Audience: []meeting.PersonID{apptest.Guest}},
+		)
+		setAddress(meeting.SirMadam)
+		setGuest(attendance.CalledIntoRoom)
 
-	s.Tap("Tôi đã vào")
-	if !slices.Contains(f.RecordedCommands, "come in to i3 of m") || s.ShowsText("vào phòng họp") {
-		t.Errorf("commands after the tap: %q", f.RecordedCommands)
-	}
+		tablet := r.NewDevice(nil)
+		r.SignInOn(tablet, apptest.Guest, true)
+		w := r.Show(tablet)
+		const call = "Mời ông, bà vào phòng họp: nội dung 2"
+		w.ExpectText(call)
+		w.CheckCurrentLayout("called")
 
-	f.GuestCall = to
-	phoned := screentest.New(t, f, screentest.VietnameseOptions(2), screentest.PhoneSize)
-	phoned.AssertScreenshot("called-phone-200")
+		postpone(w)
+		w.ExpectNoText(call)
+
+		w.Act(tablet.Device.SignOut)
+		tablet.Device.SignInAs(apptest.Guest, servertest.PIN, true)
+		w.Wait(apptest.ActionTime)
+		w.ExpectText(call) // the next user of the device has postponed nothing
+
+		postpone(w)
+		setGuest(attendance.Left)
+		setAddress(meeting.Comrade)
+		setGuest(attendance.CalledIntoRoom)
+		w.ExpectText("Mời đại biểu vào phòng họp: nội dung 2") // a guest is no đồng chí
+
+		tap(w, "guests.i_am_in")
+		w.ExpectNoText("vào phòng họp")
+		if got := r.State().Items[apptest.BudgetItem].Guests.LatestEntry(apptest.Guest).As; got != attendance.Present {
+			r.T.Errorf("the guest is %q", got)
+		}
+	})
+}
+
+// postpone expands the prompt if it is collapsed into the summary of notices, and postpones it.
+func postpone(w *apptest.Window) {
+	w.T.Helper()
+	if w.Button(i18n.T("alone.later")) == nil {
+		test.Tap(apptest.FindAll[*widget.ShortMessage](w)[0])
+	}
+	tap(w, "alone.later")
 }

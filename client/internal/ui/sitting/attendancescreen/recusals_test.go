@@ -1,39 +1,38 @@
-package attendancescreen
+package attendancescreen_test
 
 import (
 	"testing"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/sitting/rollcall"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
 )
 
-func fakeWithRecusal() *screentest.Fake {
-	f := screentest.SignedInFake()
-	an := rollcall.RecusalRow{PersonRow: device.PersonRow{ID: "an", Name: "Trần Thị An"}, Reason: "Có người thân dự thầu"}
-	f.RecusalItems = []rollcall.RecusalItem{{ID: "i2", Number: "2", Title: "Chọn nhà thầu", People: []rollcall.RecusalRow{an}}}
-	return f
-}
-
-func openRecusals(s *screentest.Harness) {
-	s.OpenAgenda("m")
-	s.TapInMenu(i18n.T("recusal.title"))
-}
-
 func TestRecusalNeedsAReasonAndCanBeWithdrawn(t *testing.T) {
-	f := fakeWithRecusal()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	openRecusals(s)
-	f.RecordedCommands = nil
-	s.Tap(i18n.T("recusal.declare"))
-	s.ExpectCommands()
-	s.TopView().(*recusalsPage).reason.SetText("Có góp vốn")
-	s.Tap(i18n.T("recusal.declare"))
-	s.Tap(i18n.T("recusal.withdraw"))
-	s.ExpectCommands(
-		meeting.DeclareRecusal{Item: "i2", Person: "an", Reason: "Có góp vốn"},
-		meeting.WithdrawRecusal{Item: "i2", Person: "an"},
-	)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+		plan.Question = "Chọn nhà thầu"
+		r.Do(apptest.Secretary, meeting.PrepareVote{Item: apptest.BudgetItem, Vote: "v1", Plan: plan})
+		w := r.Open(apptest.Member)
+		reason := func() string { return r.State().Contents[apptest.BudgetItem].RecusalReason(apptest.Member) }
+
+		w.TapInMenu(i18n.T("recusal.title"))
+		w.Choose(i18n.T("recusal.item"), "2. Dự toán ngân sách nhà nước năm 2027")
+		tap(w, "recusal.declare")
+		w.ExpectText(i18n.T("recusal.reason_needed", meeting.MaxRecusalReason))
+
+		w.Fill(i18n.T("chair.reason"), "Có góp vốn")
+		tap(w, "recusal.declare")
+		if reason() != "Có góp vốn" {
+			r.T.Errorf("the reason is %q", reason())
+		}
+
+		w.CheckLayouts("recusals", func() { w.Go(route.Recusals{Meeting: apptest.MeetingID}) })
+		tap(w, "recusal.withdraw")
+		if reason() != "" {
+			r.T.Error("the recusal was not withdrawn")
+		}
+	})
 }

@@ -1,185 +1,211 @@
-package attendancescreen
+package attendancescreen_test
 
 import (
-	"fmt"
+	"path"
 	"slices"
+	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/device/devicetest"
-	"phonghop/client/internal/feature/sitting/rollcall"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 )
 
-// The secretary marks one person present with one tap, corrects a record with two taps, and marks everybody else
-// present with one tap.
+// tap taps the controls whose labels have these translation keys, in order.
+func tap(w *apptest.Window, keys ...string) {
+	w.T.Helper()
+	for _, key := range keys {
+		w.Tap(i18n.T(key))
+	}
+}
+
+var rollCall = route.Attendance{Meeting: apptest.MeetingID}
+
+// laptop is what a 1366x768 screen leaves for a window between its title bar and the task bar.
+var laptop = apptest.Size(1366, 720)
+
+func openRollCall(r *apptest.Room, person meeting.PersonID, options ...apptest.Option) *apptest.Window {
+	r.T.Helper()
+	w := r.Open(person, options...)
+	w.Go(rollCall)
+	return w
+}
+
+func expectPresence(r *apptest.Room, want attendance.Presence, people ...meeting.PersonID) {
+	r.T.Helper()
+	for _, person := range people {
+		if got := r.State().Attendance.LatestEntry(person).As; got != want {
+			r.T.Errorf("%s is %q, want %q", person, got, want)
+		}
+	}
+}
+
+// The secretary marks one person present with one tap, corrects a record with two taps, and marks everybody else present with one tap.
 func TestRollCall(t *testing.T) {
-	f := screentest.FakeWithAttendance(true)
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	s.Tap(i18n.T("agenda.people"))
-	s.Tap(i18n.T("attendance.title"))
-	f.RecordedCommands = nil
-	s.Tap("Trần Thị An")
-	s.ExpectCommands("note m an present")
-	s.Tap("Phạm Thị Chi")
-	s.ExpectCommands()
-	s.Tap(i18n.T("attendance.phone"))
-	s.ExpectCommands("note m chi phone")
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		w := openRollCall(r, apptest.Secretary)
 
-	for _, name := range []string{"Trần Thị An", "Hoàng Tiến Dũng"} {
-		uitest.TapRowCheckbox(s.Window.Canvas(), name)
-	}
+		w.Tap("Phạm Văn Bình")
+		w.Tap("Lê Thu Hà")
+		expectPresence(r, attendance.Present, apptest.Member, apptest.Reporter)
 
-	s.Tap(i18n.T("attendance.left"))
-	s.ExpectCommands("note m an left", "note m dung left")
-	s.Tap(i18n.T("attendance.all"))
-	s.ExpectCommands("all present m")
-	f.AttendanceView.HasSitting = true
-	var saved string
-	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, done func(error)) {
-		saved = name + " " + string(data)
-		done(nil)
-	}
-	s.Update()
-	s.Tap(i18n.T("attendance.table"))
-	s.RunQueuedWork()
-	s.ExpectCommands("GET /v1/meetings/m/attendance?format=xlsx")
-	if saved != "attendance /v1/meetings/m/attendance?format=xlsx" {
-		t.Errorf("saved file: %q", saved)
-	}
+		w.Tap("Lê Thu Hà")
+		expectPresence(r, attendance.Present, apptest.Reporter)
+		tap(w, "attendance.phone")
+		expectPresence(r, attendance.AttendsByPhone, apptest.Reporter)
+		w.ExpectSnapshot("attendance-vi")
 
-	f.AttendanceView.CanRecordAttendance = false // the meeting has been closed in the meantime
-	s.Update()
-	s.Tap("Trần Thị An")
-	s.ExpectCommands()
-	if s.ShowsText(i18n.T("attendance.all")) {
-		t.Error("a read-only user is offered the all-present button")
-	}
+		tap(w, "attendance.all")
+		expectPresence(r, attendance.Present, apptest.Chair, apptest.ViceChair)
+
+		for _, name := range []string{"Lưu Thị Hoài Ngân", "Phạm Văn Bình"} {
+			w.Act(func() { uitest.TapRowCheckbox(w.Canvas, name) })
+		}
+		tap(w, "attendance.left")
+		expectPresence(r, attendance.Left, apptest.ViceChair, apptest.Member)
+	})
 }
 
-// laptopWindowSize is what a 1366x768 screen leaves for a window between its title bar and the task bar.
-var laptopWindowSize = fyne.NewSize(1366, 720)
+func TestChairReadsTheRollCallAndSavesIt(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		r.Do(apptest.Chair, meeting.OpenSitting{}, meeting.SetItemState{Item: apptest.RestrictedItem, To: meeting.Running})
+		w := openRollCall(r, apptest.Chair)
+		w.ExpectNoText(i18n.T("attendance.all"))
 
-func fakeWithManyAttendees() *screentest.Fake {
-	f := screentest.FakeWithAttendance(true)
-	for i := range 300 {
-		person := device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: fmt.Sprint("Vũ Thị Mai ", i), Position: "Chuyên viên"}
-		f.AttendanceView.Rows = append(f.AttendanceView.Rows, rollcall.Attendee{PersonRow: person})
-	}
-	return f
+		w.Tap("Phạm Văn Bình")
+		expectPresence(r, "", apptest.Member)
+
+		tap(w, "attendance.table")
+		if saved := w.Desktop.TakeSaved(); len(saved) != 1 || path.Ext(saved[0].Name) != ".xlsx" {
+			r.T.Errorf("%d files were saved: %q", len(saved), w.Texts())
+		}
+	})
 }
 
-func TestAttendanceShowsSixteenRowsOnLaptop(t *testing.T) {
+func TestLongRollCallFillsALaptopAndBuildsOnlyWhatChanges(t *testing.T) {
 	uitest.RequireDesktop(t)
-	s := screentest.New(t, fakeWithManyAttendees(), screentest.DeskOptions(), screentest.DeskSize)
-	areaUnderTest(s).Open("m")
-	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n < 16 {
-		t.Errorf("%d rows are visible, want at least 16", n)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		r.AddMembers(apptest.NumberedNames("Vũ Thị Mai", 80)...)
+		w := openRollCall(r, apptest.Secretary, apptest.Mouse, laptop)
+		if n := uitest.CountWholeTableRows(w.Canvas); n < 16 {
+			r.T.Errorf("%d rows are visible, want at least 16", n)
+		}
 
-	screentest.FindAll[*input.TextField](s)[0].SetText("tien dung")
-	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n != 1 || !s.ShowsText("Hoàng Tiến Dũng") {
-		t.Errorf("the search shows %d rows, want 1", n)
-	}
+		list := apptest.FindAll[*table.Table](w)[0]
+		before := list.Rows()
+		r.Do(apptest.Member, meeting.RecordPresence{As: attendance.Present})
+		for i, row := range list.Rows() {
+			isMember := row.ID == apptest.Member
+			if isNew := &row.Cells[0] != &before[i].Cells[0]; isNew != isMember {
+				r.T.Fatalf("row %d was built again: %t", i, isNew)
+			}
+			if isMember && row.Cells[2].Text != i18n.T("attendance.present") {
+				r.T.Errorf("the row says %q", row.Cells[2].Text)
+			}
+		}
+		if n := len(test.WidgetRenderer(list).Objects()); n > 40 {
+			r.T.Errorf("the table has %d objects", n)
+		}
+
+		w.Act(func() { apptest.FindAll[*input.TextField](w)[0].SetText("van binh") })
+		if n := uitest.CountWholeTableRows(w.Canvas); n != 1 || !w.Shows("Phạm Văn Bình") {
+			r.T.Errorf("the search shows %d rows, want 1", n)
+		}
+	})
 }
 
-func TestAttendanceKeepsColumnsOnLaptopWithLargeText(t *testing.T) {
+func TestRollCallLayouts(t *testing.T) {
 	uitest.RequireDesktop(t)
-	s := screentest.New(t, screentest.FakeWithAttendance(true), screentest.VietnameseOptions(2), laptopWindowSize)
-	areaUnderTest(s).Open("m")
-	if !s.ShowsText(i18n.T("attendance.remark")) {
-		t.Error("the table has no column titles, so its cells are stacked")
-	}
-	s.AssertScreenshot("attendance-laptop-200")
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		r.AddMembers(apptest.NumberedNames("Nguyễn Hoàng Phương Thảo", 15)...)
+		w := openRollCall(r, apptest.Secretary, apptest.LargeText, laptop)
+		w.ExpectText(i18n.T("attendance.remark")) // without column titles the cells would be stacked
+		w.ExpectSnapshot("attendance-laptop-200")
+
+		w = r.Open(apptest.Secretary)
+		w.CheckLayouts("attendance", func() { w.Go(rollCall) })
+	})
 }
 
 func TestConnectionOnlySuggestsACheckIn(t *testing.T) {
-	f := screentest.FakeWithAttendance(true)
-	f.ConnectedPeople = []string{"an"}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	f.RecordedCommands = nil
-	s.Tap(i18n.T("agenda.people"))
-	s.Tap(i18n.T("attendance.title"))
-	s.RunQueuedWork()
-	if !s.ShowsText(i18n.T("attendance.connected")) {
-		t.Error("no hint about the connected device")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		r.Do(apptest.Secretary, meeting.RecordPresence{As: attendance.Present})
+		r.Device(apptest.Member).Device.OpenMeeting(apptest.MeetingID)
+		r.Wait(apptest.ActionTime)
 
-	s.ExpectCommands()
-}
-
-func TestCheckInBuildsOneRowAndDrawsOnlyVisibleOnes(t *testing.T) {
-	f := screentest.FakeWithAttendance(true)
-	f.AttendanceView.Rows = nil
-	for i := range 528 {
-		person := device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: fmt.Sprint("Đại biểu ", i)}
-		f.AttendanceView.Rows = append(f.AttendanceView.Rows, rollcall.Attendee{PersonRow: person})
-	}
-
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	screentest.ScreensOf[*Area](s).Open("m")
-	list := screentest.FindAll[*table.Table](s)[0]
-	before := list.Rows()
-	f.AttendanceView.Rows = slices.Clone(f.AttendanceView.Rows)
-	f.AttendanceView.Rows[3].Presence = attendance.Present
-	s.Update()
-
-	for i, row := range list.Rows() {
-		if isNew := &row.Cells[0] != &before[i].Cells[0]; isNew != (i == 3) {
-			t.Fatalf("row %d was built again: %t", i, isNew)
-		}
-	}
-
-	if got := list.Rows()[3].Cells[presenceColumn].Text; got != i18n.T("attendance.present") {
-		t.Errorf("the row says %q", got)
-	}
-	if n := len(test.WidgetRenderer(list).Objects()); n > 40 {
-		t.Errorf("the table has %d objects", n)
-	}
+		w := openRollCall(r, apptest.Secretary)
+		w.ExpectText(i18n.T("attendance.connected"))
+		expectPresence(r, "", apptest.Member)
+	})
 }
 
 func TestSearchHintFollowsTheLanguage(t *testing.T) {
-	s := screentest.New(t, screentest.FakeWithAttendance(true), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	s.Tap(i18n.T("agenda.people"))
-	s.Tap(i18n.T("attendance.title"))
-	old := i18n.T("desk.find_name")
-	preferences := s.Preferences()
-	preferences.Language = i18n.English
-	s.SetPreferences(preferences)
-	if slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool { return e.Text == old }) {
-		t.Error("the hint is still in Vietnamese")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		w := openRollCall(r, apptest.Secretary)
+		hint := i18n.T("desk.find_name")
+
+		preferences := w.Shell.Preferences()
+		preferences.Language = i18n.English
+		w.Act(func() { w.Shell.SetPreferences(preferences) })
+		if slices.ContainsFunc(uitest.VisibleElements(w.Canvas), func(e uitest.Element) bool { return e.Text == hint }) {
+			r.T.Error("the hint is still in Vietnamese")
+		}
+	})
 }
 
 func TestReasonForAnAbsenceKeepsTheStandIn(t *testing.T) {
-	f := screentest.FakeWithAttendance(true)
-	absent := &f.AttendanceView.Rows[3]
-	absent.CanBeExcused = true
-	absent.InvitationResponse = meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Vũ Văn Hải"}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	s.Tap(i18n.T("agenda.people"))
-	s.Tap(i18n.T("attendance.title"))
-	f.RecordedCommands = nil
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		r.Do(apptest.Member, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: "Vũ Văn Hải", Reason: "Ốm"})
+		r.Do(apptest.Secretary, meeting.RecordPresence{People: []meeting.PersonID{apptest.Member}, As: attendance.Absent})
+		w := openRollCall(r, apptest.Secretary)
 
-	for _, label := range []string{absent.Name, i18n.T("attendance.give_reason"), i18n.T("rsvp.away"), i18n.T("common.save")} {
-		s.Tap(label)
-	}
+		w.Tap("Phạm Văn Bình")
+		tap(w, "attendance.give_reason", "rsvp.away", "common.save")
+		w.ExpectText(i18n.T("rsvp.because", i18n.T("rsvp.away")))
+		if got := r.State().RSVPs[apptest.Member]; got.Reply != meeting.SendsSubstitute || got.Name != "Vũ Văn Hải" {
+			r.T.Errorf("the reply is %+v", got)
+		}
+	})
+}
 
-	s.ExpectCommands(devicetest.Call(devicetest.Submitted{
-		Meeting: "m",
-		Command: meeting.GiveRSVP{Person: absent.ID, Reply: meeting.SendsSubstitute, Name: "Vũ Văn Hải", Reason: i18n.T("rsvp.away")},
-	}))
+func TestServiceCallsAppearOnTheRollCall(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := openRollCall(r, apptest.Secretary)
+		r.Do(apptest.Member, meeting.RequestService{Call: "water", Type: secretariat.ServiceKindWater})
+		r.Do(apptest.ViceChair, meeting.RequestService{Call: "pen", Type: secretariat.ServiceKindWater})
+
+		isNotice := func(e uitest.Element) bool { return strings.Contains(e.Text, i18n.N("service.waiting", 2)) }
+		if !slices.ContainsFunc(uitest.VisibleElements(w.Canvas), isNotice) {
+			r.T.Fatalf("the requests are not visible: %q", w.Texts())
+		}
+
+		tap(w, "common.open")
+		w.ExpectText(i18n.T("service.seen"))
+	})
+}
+
+func TestMeetingPageLeadsToTheRollCall(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		w := r.Open(apptest.Chair)
+		w.Go(route.Meeting{ID: apptest.MeetingID})
+		tap(w, "agenda.people", "attendance.title")
+		w.ExpectText(i18n.T("attendance.members", 0, 4))
+	})
 }
