@@ -1,201 +1,171 @@
-package minutesscreen
+package minutesscreen_test
 
 import (
 	"testing"
-	"testing/synctest"
-	"time"
 
-	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
-	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
-// screensUnderTest returns the Area that the harness runs.
-func screensUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
-
-// Tapping a vote result inserts its text at the cursor of the conclusion editor. The user's draft is kept after a
-// restart of the app, and also when another user edits the conclusion.
-func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
-	f := screentest.FakeWithConclusion("")
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	screensUnderTest(s).OpenConclusion("m", "i2")
-
-	page, ok := s.TopView().(*conclusionEditor)
-	if !ok || s.Window.Canvas().Focused() != page.Field.Focusable() {
-		t.Fatal("the text field is not focused")
-	}
-
-	s.TypeText("Thống nhất.")
-	s.Tap("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")
-	s.TypeText(" Giao ")
-	s.Tap("Trần Thị An")
-
-	want := "Thống nhất.\n" +
-		i18n.T("conclusion.vote", f.ConclusionView.Item.Votes[0].Question, f.ConclusionView.Item.Votes[0].ResultText.Render(i18n.T)) +
-		" Giao Trần Thị An, Giám đốc Sở Tài chính"
-	if got := page.Field.Text(); got != want {
-		t.Errorf("%q, want %q", got, want)
-	}
-
-	f.ConclusionView.Item.Conclusion = agenda.Conclusion{
-		Revision:   1,
-		Text:       "Của người khác",
-		AuthorName: "Vũ Thu Hà",
-		At:         screentest.SampleMeetingTime,
-	}
-
-	s.Update()
-	if !s.ShowsText(i18n.T("conclusion.newer", "Vũ Thu Hà", datefmt.Time(screentest.SampleMeetingTime.Local()))) ||
-		page.Field.Text() != want {
-		t.Error("a concurrent edit shows no banner or replaces the typed text")
-	}
-
-	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize) // simulate a restart
-	screensUnderTest(s).OpenConclusion("m", "i2")
-	s.Tap(i18n.T("conclusion.go_on"))
-
-	page = s.TopView().(*conclusionEditor)
-	if got := page.Field.Text(); got != want {
-		t.Fatalf("text after a restart = %q", got)
-	}
-	if !s.ShowsText(i18n.T("conclusion.newer", "Vũ Thu Hà", datefmt.Time(screentest.SampleMeetingTime.Local()))) {
-		t.Error("the restored draft would replace a newer text without a warning")
-	}
-
-	f.CommandErr = device.NewError("storage_full")
-	s.Tap(i18n.T("conclusion.record"))
-	if s.TopView() != shell.View(page) || len(f.TextsByName) == 0 {
-		t.Error("the text is lost after a refusal")
-	}
-
-	f.CommandErr = nil
-	f.RecordedCommands = nil
-	s.Tap(i18n.T("conclusion.record"))
-	s.ExpectCommands(meeting.RecordConclusion{Item: "i2", Text: want})
-	if len(f.TextsByName) != 0 || !s.ShowsText(i18n.T("conclusion.open")) {
-		t.Errorf("drafts remain after saving: %v", f.TextsByName)
+// tap taps the controls whose labels have these translation keys, in order.
+func tap(w *apptest.Window, keys ...string) {
+	w.T.Helper()
+	for _, key := range keys {
+		w.Tap(i18n.T(key))
 	}
 }
 
-func TestChairShowsConclusionOnProjectorAndApprovesIt(t *testing.T) {
-	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-	f.ConclusionView.CanWrite = false
-	f.ConclusionView.CanApprove = true
-	f.ConclusionView.CanShowOnProjector = true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	screensUnderTest(s).OpenConclusion("m", "i2")
-	s.Tap(i18n.T("conclusion.show"))
-	s.ExpectCommands(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
-	s.Tap(i18n.T("conclusion.approve"))
-	s.ExpectCommands(meeting.ApproveConclusion{Item: "i2", Number: 2})
-	f.ConclusionView.ShownOnProjector = true
-	s.Update()
-	s.Tap(i18n.T("conclusion.hide"))
-	s.ExpectCommands(meeting.SetProjectorView{Show: meeting.ProjectorAuto})
-}
+const (
+	item             = apptest.BudgetItem
+	sampleConclusion = "Thống nhất nội dung Tờ trình về dự toán ngân sách năm 2027.\n" +
+		"Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến, hoàn thiện hồ sơ trước ngày 10/12/2026."
+	// invalidText is not UTF-8, so the device refuses every command that has it.
+	invalidText = "Đồng ý \xff"
+)
 
-// Everybody who can see an item can read its conclusion.
-func TestDelegatesReadTheConclusion(t *testing.T) {
-	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-	f.MeetingView.IsSecretary = false
-	f.ConclusionView.CanWrite = false
-	f.MeetingView.Items[1] = f.ConclusionView.Item
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	if !s.ShowsText(i18n.T("conclusion.open")) {
-		t.Error("the agenda shows a draft as the conclusion")
-	}
+var conclusionPage = route.Conclusion{Meeting: apptest.MeetingID, Item: item}
 
-	s.Tap(i18n.T("conclusion.title"))
-	if !s.ShowsText("Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến") && !s.ShowsText(screentest.SampleConclusion) {
-		t.Error("the conclusion is not shown in full")
+func expectConclusion(r *apptest.Room, id meeting.ItemID, want string) {
+	r.T.Helper()
+	if got, _ := r.State().Contents[id].Conclusion(); got.Text != want {
+		r.T.Errorf("the conclusion of %s is %q, want %q", id, got.Text, want)
 	}
 }
 
-func TestConclusionScreenshots(t *testing.T) {
-	uitest.SkipUnderRace(t)
-	dark := shell.Options{
-		Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1},
-		PickFiles:   screentest.StubPickFiles,
-		Consoles:    screentest.StubConsoles,
+func expectFieldText(w *apptest.Window, field *input.TextField, want string) {
+	w.T.Helper()
+	if got := field.Text(); got != want {
+		w.T.Fatalf("the field has %q, want %q", got, want)
 	}
+}
 
-	approved := func(f *screentest.Fake) {
-		is := &f.ConclusionView.Item.Conclusion
-		is.ApprovedAt = screentest.SampleMeetingTime.Add(4 * time.Minute)
-		is.ApprovedBy = "Nguyễn Văn Minh"
-		is.IsCorrection = true
-		f.ConclusionView.CanWrite = false
+// conclusionField returns the last field of the editor or the tab.
+func conclusionField(w *apptest.Window) *input.TextField {
+	fields := apptest.FindAll[*input.TextField](w)
+	return fields[len(fields)-1]
+}
 
-		f.ConclusionView.EarlierRevisions = []agenda.Conclusion{
-			{
-				Revision:   1,
-				Text:       "Thống nhất nội dung Tờ trình 112.",
-				AuthorName: "Đỗ Thị Lan",
-				At:         screentest.SampleMeetingTime.Add(-time.Hour),
-			},
-		}
-	}
+// holdDebateAndVote lets the Reporter speak and announces a vote. It returns the result's sentence.
+func holdDebateAndVote(r *apptest.Room) string {
+	r.T.Helper()
+	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	plan.Question = "Thông qua dự toán"
+	r.Do(apptest.Chair,
+		meeting.GiveFloor{Item: item, To: apptest.Reporter},
+		meeting.EndSpeech{Item: item, Person: apptest.Reporter},
+		meeting.PrepareVote{Item: item, Vote: "v1", Plan: plan},
+		meeting.EnterManualTally{Item: item, Vote: "v1", Tally: poll.ManualTally{Counts: []int{3, 1, 0}, Cast: 4, Chairman: -1}},
+		meeting.AnnounceVote{Item: item, Vote: "v1"},
+	)
 
-	chairs := func(f *screentest.Fake) {
-		f.ConclusionView.CanApprove = true
-		f.ConclusionView.CanShowOnProjector = true
-	}
-	for name, c := range map[string]struct {
-		size  fyne.Size
-		look  shell.Options
-		write bool
-		is    func(*screentest.Fake)
-	}{
-		"conclusion":             {screentest.TabletSize, screentest.VietnameseOptions(1), false, chairs},
-		"conclusion-approved":    {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), false, approved},
-		"conclusion-dark":        {screentest.TabletSize, dark, false, chairs},
-		"conclusion-phone":       {screentest.PhoneSize, screentest.VietnameseOptions(1), false, chairs},
-		"conclusion-200":         {screentest.PhoneSize, screentest.VietnameseOptions(2), false, chairs},
-		"conclusion-write":       {screentest.TabletSize, screentest.VietnameseOptions(1), true, nil},
-		"conclusion-write-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), true, nil},
-		"conclusion-write-200":   {screentest.PhoneSize, screentest.VietnameseOptions(2), true, nil},
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-			if c.is != nil {
-				c.is(f)
-			}
+	vote, _ := r.State().Contents[item].FindVote("v1")
+	return vote.VerdictSentence(vote.Result).Render(i18n.T)
+}
 
-			s := screentest.New(t, f, c.look, c.size)
-			screensUnderTest(s).OpenConclusion("m", "i2")
-			if c.write {
-				s.TopView().(*conclusionPage).openEditor()
-				s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
-			}
+// A tap on a vote or a speaker inserts its text at the cursor. The draft survives a restart, another user's edit and a refusal.
+func TestConclusionEditorInsertsSnippetsAndKeepsItsDraft(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		result := holdDebateAndVote(r)
+		w := r.Open(apptest.Secretary)
+		w.Go(conclusionPage)
 
-			s.AssertScreenshot(name)
-			s.AssertMessagesDisturbNothing()
+		w.Type("Thống nhất.") // the field has the focus
+		w.Tap(result)
+		w.Type(" Giao ")
+		w.Tap("Lê Thu Hà")
+		want := "Thống nhất.\n" + i18n.T("conclusion.vote", "Thông qua dự toán", result) + " Giao Lê Thu Hà, Giám đốc Sở Tài chính"
+		expectFieldText(w, conclusionField(w), want)
+
+		r.Do(apptest.Chair, meeting.RecordConclusion{Item: item, Text: "Của người khác"})
+		warning := i18n.T("conclusion.newer", "Đỗ Khắc Tường", "08:00")
+		w.ExpectText(warning)
+		expectFieldText(w, conclusionField(w), want)
+
+		w.Restart()
+		w.Go(conclusionPage)
+		tap(w, "conclusion.go_on")
+		w.ExpectText(warning)
+		expectFieldText(w, conclusionField(w), want)
+
+		conclusionField(w).SetText(invalidText)
+		tap(w, "conclusion.record")
+		expectFieldText(w, conclusionField(w), invalidText)
+
+		conclusionField(w).SetText(want)
+		tap(w, "conclusion.record")
+		expectConclusion(r, item, want)
+		w.ExpectText(i18n.T("conclusion.open"), i18n.T("conclusion.mend"))
+		w.ExpectNoText(i18n.T("conclusion.go_on"))
+
+		w.CheckLayouts("conclusion-write", func() {
+			w.Go(conclusionPage)
+			tap(w, "conclusion.mend")
 		})
-	}
+	})
 }
 
-func TestChairDoesNotApproveTextThatHasJustChanged(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-		f.ConclusionView.CanApprove = true
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-		screensUnderTest(s).OpenConclusion("m", "i2")
-		f.ConclusionView.Item.Conclusion.Revision = 3
-		s.Update()
-		s.Tap(i18n.T("conclusion.approve"))
-		s.ExpectCommands()
-		time.Sleep(widget.DoubleTapGuardDelay)
-		s.Tap(i18n.T("conclusion.approve"))
-		s.ExpectCommands(meeting.ApproveConclusion{Item: "i2", Number: 3})
+func TestChairProjectsAndApprovesOnlyTheTextThatWasShown(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		r.Do(apptest.Secretary, meeting.RecordConclusion{Item: item, Text: "Thống nhất nội dung Tờ trình 112."})
+		w := r.Open(apptest.Chair)
+		w.Go(conclusionPage)
+
+		for _, step := range []struct {
+			key  string
+			want meeting.ProjectorView
+		}{{"conclusion.show", meeting.ProjectorConclusion}, {"conclusion.hide", meeting.ProjectorAuto}} {
+			tap(w, step.key)
+			if got := r.State().ProjectorView; got != step.want {
+				r.T.Errorf("the projector shows %q, want %q", got, step.want)
+			}
+		}
+
+		r.Must(r.Execute(apptest.MeetingID, apptest.Secretary, meeting.RecordConclusion{Item: item, Text: sampleConclusion}))
+		w.Wait(widget.DoubleTapGuardDelay / 2)
+		tap(w, "conclusion.approve")
+		w.ExpectText(i18n.T("conclusion.open"))
+
+		tap(w, "conclusion.approve")
+		w.ExpectText(i18n.T("conclusion.approved"), i18n.T("conclusion.earlier"), "Tờ trình 112")
+		if got, revision := r.State().Contents[item].Conclusion(); revision != 2 || got.ApprovedBy != apptest.Chair {
+			r.T.Errorf("revision %d is approved by %q", revision, got.ApprovedBy)
+		}
+	})
+}
+
+func TestMemberReadsTheConclusion(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		r.Do(apptest.Secretary, meeting.RecordConclusion{Item: item, Text: sampleConclusion})
+		w := r.Open(apptest.Member)
+		w.ExpectText(i18n.T("conclusion.open")) // the agenda marks a draft
+
+		tap(w, "conclusion.title")
+		w.ExpectText("hoàn thiện hồ sơ trước ngày 10/12/2026.")
+		w.ExpectNoText(i18n.T("conclusion.mend"), i18n.T("conclusion.approve"))
+	})
+}
+
+func TestConclusionLayouts(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		r.Do(apptest.Secretary, meeting.RecordConclusion{Item: item, Text: sampleConclusion})
+
+		w := r.Open(apptest.Chair)
+		w.CheckLayouts("conclusion", func() { w.Go(conclusionPage) })
+		w.ExpectSnapshot("conclusion")
+
+		w.Restart(apptest.Phone, apptest.LargeText)
+		w.Go(conclusionPage)
+		w.ExpectSnapshot("conclusion-200")
 	})
 }
