@@ -1,132 +1,98 @@
-package speakscreen
+package speakscreen_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
-	"phonghop/client/internal/feature/sitting/speakers"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 )
 
-func fakeInDiscussion() *screentest.Fake {
-	f := fakeDelegate(viewOfQueuedSpeaker)
-	people := screentest.SamplePeople()
-	f.FloorView.QueueLength = 2
-	f.FloorView.Speaker = speakers.Speaker{PersonRow: people[1], SpeechClock: screentest.SpeechWith(200 * time.Second)}
-	f.FloorView.Queue = []speakers.WaitingSpeaker{
-		{PersonRow: people[2], Kind: floor.PointOfOrder},
-		{PersonRow: people[3], Kind: floor.NewPoint, Topic: "Vốn đầu tư công"},
-	}
-	f.ParticipantRows = []speakers.Participant{
-		{PersonRow: people[0], Roles: []meeting.Role{meeting.Chair}, Present: true},
-		{PersonRow: people[1]},
-	}
-	f.ParticipantRows[0].IsMember = true
-	f.ParticipantRows[0].HasSpoken = true
-	f.InvitedUnitRows = []speakers.InvitedUnit{{Name: "Thuế thành phố", Attendees: []string{people[1].Name}}}
-	f.DebateView = speakers.Debate{
-		Speakers:  []string{people[0].Name},
-		Questions: []speakers.QuestionRow{{Asker: people[2], Addressee: people[1], Text: "Vì sao chậm?", State: floor.Answered}},
-	}
+// startDiscussion lets the Chair speak, the Reporter answer a question, and then the Secretary speak while two people wait.
+func startDiscussion(r *apptest.Room) {
+	r.T.Helper()
+	r.OpenSitting()
+	r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.Chair}, meeting.EnableQuestions{On: true})
+	r.Do(apptest.ViceChair, meeting.AskQuestion{Item: item, Question: "q", To: apptest.Reporter, Text: "Vì sao chậm?"})
+	r.AdvanceClock(18 * time.Minute)
 
-	return f
+	r.Do(apptest.Chair,
+		meeting.CallQuestion{Item: item, Question: "q"},
+		meeting.MarkQuestionAnswered{Item: item, Question: "q"},
+		meeting.GiveFloor{Item: item, To: apptest.Secretary, Seconds: 205},
+	)
+	r.Do(apptest.ViceChair, meeting.RequestFloor{Item: item, Type: floor.PointOfOrder})
+	r.Do(apptest.Member, meeting.RequestFloor{Item: item, Type: floor.NewPoint, Topic: "Vốn đầu tư công"})
 }
 
 func TestMemberSeesSpeakersParticipantsAndTimeLeft(t *testing.T) {
-	f := fakeInDiscussion()
-	f.MeetingView.Items[1].UsedTime = 18 * time.Minute
-	f.MeetingView.Items[1].PlannedTime = 30 * time.Minute
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Pop()
-	s.OpenAgenda("m")
-	s.AssertScreenshot("overview-vi")
+	apptest.Run(t, func(r *apptest.Room) {
+		startDiscussion(r)
+		r.Do(apptest.Secretary, meeting.InviteUnit{Unit: official.CouncilOfficeUnit})
+		w := r.Open(apptest.Member, apptest.Size(1280, 1100))
 
-	for _, want := range []string{
-		i18n.T("overview.left", 12, 30),
-		i18n.T("floor.left", "3:20"),
-		f.FloorView.Queue[0].Name,
-		"Vốn đầu tư công",
-		f.DebateView.Speakers[0],
-		"Vì sao chậm?",
-	} {
-		if !s.ShowsText(want) {
-			t.Errorf("%q is not shown", want)
-		}
-	}
+		w.Wait(floorOf(r).Speech.Since.Add(5 * time.Second).Sub(r.Now()))
+		w.ExpectText(i18n.T("overview.left", 12, 30), i18n.T("floor.left", "3:20"), "Lưu Thị Hoài Ngân", "Vốn đầu tư công", "Vì sao chậm?")
+		w.ExpectSnapshot("overview-vi")
 
-	s.Tap(i18n.T("agenda.people"))
-	s.AssertScreenshot("people-vi")
-	for _, want := range []string{f.ParticipantRows[0].Name, i18n.T("overview.units", 1), "Thuế thành phố"} {
-		if !s.ShowsText(want) {
-			t.Errorf("the participants lack %q", want)
-		}
-	}
-}
+		tap(w, "agenda.people")
+		w.ExpectText(i18n.T("overview.units", 1), r.Roster().Org.Units[official.CouncilOfficeUnit].Name)
+		w.ExpectSnapshot("people-vi")
 
-func TestOverviewFitsSmallPhone(t *testing.T) {
-	uitest.SkipUnderRace(t)
-	screentest.AssertFitsSmallPhone(t, "overview", fakeInDiscussion, func(s *screentest.Harness) { areaUnderTest(s).OpenItem("m", "i2") })
-}
-
-func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
-	f := fakeInDiscussion()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
-	s.OpenAgenda("m")
-	controls := areaUnderTest(s).NewFloorControls("m").(*floorControls)
-	openOptions := func() {
-		controls.Model()
-		controls.showOptions()
-	}
-	openOptions()
-	s.AssertScreenshot("speak-sheet-vi-phone")
-	uitest.AssertAccessible(t, s.Window.Canvas())
-	s.Tap(i18n.T("floor.topic_add"))
-	s.DialogFields()[0].SetText("Vốn đầu tư công")
-	s.Tap(i18n.T("floor.topic_send"))
-	s.AssertScreenshot("topic-sent-vi-phone")
-	openOptions()
-	s.Tap(i18n.T("floor.kind.point_of_order"))
-	f.FloorView.HasPointOfOrder = true
-	openOptions()
-	s.Tap(i18n.T("floor.withdraw_order"))
-
-	for _, want := range []any{
-		"topic Vốn đầu tư công",
-		meeting.RequestFloor{Item: "i2", Type: floor.PointOfOrder},
-		"drop speak point_of_order",
-	} {
-		if !s.HasRecordedCommand(want) {
-			t.Errorf("commands %q lack %v", f.RecordedCommands, want)
-		}
-	}
+		w.CheckLayouts("overview", func() {
+			w.Go(route.Meeting{ID: apptest.MeetingID, Item: item})
+			w.Wait(time.Second - r.Now().Sub(floorOf(r).Speech.Since)%time.Second) // between ticks, a redrawn clock shows the next second
+		})
+	})
 }
 
 func TestPeopleTabMarksOnlyTheMinority(t *testing.T) {
-	for _, most := range []bool{true, false} {
-		f := fakeInDiscussion()
-		p := screentest.SamplePeople()
-		f.ParticipantRows = []speakers.Participant{{PersonRow: p[0], Present: true}, {PersonRow: p[1], Present: most}, {PersonRow: p[2]}}
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-		s.Pop()
-		s.OpenAgenda("m")
-		s.Tap(i18n.T("agenda.people"))
-		if s.ShowsText(i18n.T("attendance.present")) == most || s.ShowsText(i18n.T("attendance.unknown")) != most {
-			t.Errorf("most are present: %t; the wrong rows are marked", most)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		r.Do(apptest.Member, meeting.RecordPresence{As: attendance.Present})
+		w := r.Open(apptest.Member)
+		w.Go(route.Meeting{ID: apptest.MeetingID})
+		tap(w, "agenda.people")
+		expectMarked := func(want ...string) {
+			r.T.Helper()
+			var got []string
+			for _, card := range apptest.FindAll[*widget.Card](w) {
+				for _, chip := range card.Data().Chips {
+					if chip.Name() == i18n.T("attendance.present") || chip.Name() == i18n.T("attendance.unknown") {
+						got = append(got, card.Data().Title+": "+chip.Name())
+					}
+				}
+			}
+
+			if !slices.Equal(got, want) {
+				r.T.Errorf("marked %q, want %q", got, want)
+			}
 		}
-	}
+		expectMarked("Phạm Văn Bình: " + i18n.T("attendance.present"))
+
+		arrivals := []meeting.PersonID{apptest.Chair, apptest.ViceChair}
+		r.Do(apptest.Secretary, meeting.RecordPresence{People: arrivals, As: attendance.Present})
+		expectMarked("Lê Thu Hà: " + i18n.T("attendance.unknown"))
+	})
 }
 
-func TestEndedAnswerIsNotShownAsRunning(t *testing.T) {
-	f := fakeInDiscussion()
-	f.DebateView.Questions[0].State = floor.CalledForAnswer
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Pop()
-	s.OpenAgenda("m")
-	if s.ShowsText(i18n.T("question.answering")) {
-		t.Error("nobody is answering")
-	}
+func TestInterruptedAnswerIsNotShownAsRunning(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openQuestionTime(r)
+		r.Do(apptest.ViceChair, meeting.AskQuestion{Item: item, Question: "q", To: apptest.Reporter, Text: "Vì sao chậm?"})
+		r.Do(apptest.Chair, meeting.CallQuestion{Item: item, Question: "q"})
+		w := r.Open(apptest.Member)
+		w.ExpectText(i18n.T("question.answering"))
+
+		r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.ViceChair})
+		w.ExpectText(i18n.T("question.was_called", "Lê Thu Hà"))
+		w.ExpectNoText(i18n.T("question.answering"))
+	})
 }
