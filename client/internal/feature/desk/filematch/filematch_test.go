@@ -11,13 +11,20 @@ import (
 	"phonghop/assets/lists"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/desk/desktest"
 	"phonghop/shared/domain/meeting"
 )
 
-// Realistic file names are matched against the agenda of DraftMeetingView.
+var sampleAgenda = []agenda.ItemRow{
+	{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính"},
+	{ID: "i2", Number: "2", Title: "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", Unit: "Sở Tài chính"},
+	{ID: "i3", Number: "3", Title: "Quy hoạch khu đô thị ven sông", Unit: "Sở Xây dựng"},
+	{ID: "i4", Number: "4", Title: "Đề án chuyển đổi số", Unit: "Sở Khoa học và Công nghệ"},
+	{ID: "i5", Number: "5", Title: "Công tác nhân sự", Unit: "Sở Nội vụ"},
+	{ID: "i6", Number: "6", Title: "Kết luận phiên họp"},
+}
+
 func TestMatchFileNamesToItems(t *testing.T) {
-	items := desktest.DraftMeetingView().Items
+	items := sampleAgenda
 	for name, want := range map[string]meeting.ItemID{
 		"3. Báo cáo quy hoạch.pdf":                   "i3",
 		"03_bao cao.PDF":                             "i3",
@@ -74,12 +81,12 @@ func TestGuessKindAndTitleFromFileName(t *testing.T) {
 // For any file name, the matcher returns either an existing agenda item or no item. The document title derived from the
 // file name is always valid.
 func FuzzFileNames(f *testing.F) {
-	for _, file := range desktest.FiveSampleFiles {
-		f.Add(file.Name)
+	for _, name := range []string{"1. Báo cáo KTXH tháng 11.pdf", "Mục 3 - Tờ trình quy hoạch.pdf", "02_Phụ lục 1.pdf", "scan0001.pdf"} {
+		f.Add(name)
 	}
 
 	f.Add(norm.NFD.String("Mục 12a) Đề án.pdf"))
-	items := desktest.DraftMeetingView().Items
+	items := sampleAgenda
 	f.Fuzz(func(t *testing.T, name string) {
 		if id := New(items, nil).ItemForFileName(name); id != "" && !func() bool {
 			for _, i := range items {
