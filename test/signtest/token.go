@@ -1,10 +1,12 @@
 package signtest
 
 import (
+	"crypto/rand"
 	"crypto/x509"
 	"encoding/pem"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"phonghop/test/prereq"
@@ -23,9 +25,26 @@ func NewToken(t testing.TB, id Identity) Token {
 	tokens := t.TempDir()
 	t.Setenv("SOFTHSM2_CONF", WriteFile(t, "softhsm2.conf", []byte("directories.tokendir = "+tokens+"\n")))
 	t.Setenv("PHONGHOP_PKCS11_LIBRARY", softHSMLibrary)
+
+	return addToken(t, tokens, id)
+}
+
+// NewAnother creates one more token that the client finds.
+func (k Token) NewAnother(t testing.TB, id Identity) Token {
+	t.Helper()
+	return addToken(t, filepath.Dir(k.dir), id)
+}
+
+// addToken creates a token in the folder that SOFTHSM2_CONF names.
+func addToken(t testing.TB, tokens string, id Identity) Token {
+	t.Helper()
+	pattern := filepath.Join(tokens, "*")
+	others := must(filepath.Glob(pattern))
+	label := rand.Text()
+
 	key := WriteFile(t, "key.pem", pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: must(x509.MarshalPKCS8PrivateKey(id.Key))}))
-	run(t, "softhsm2-util", "--init-token", "--free", "--label", "test", "--pin", PIN, "--so-pin", "13579135")
-	run(t, "softhsm2-util", "--import", key, "--token", "test", "--label", "key", "--id", "01", "--pin", PIN)
+	run(t, "softhsm2-util", "--init-token", "--free", "--label", label, "--pin", PIN, "--so-pin", "13579135")
+	run(t, "softhsm2-util", "--import", key, "--token", label, "--label", "key", "--id", "01", "--pin", PIN)
 
 	for objectID, c := range map[string]*x509.Certificate{"01": id.Certificate, "02": id.Issuer} {
 		run(
@@ -34,7 +53,7 @@ func NewToken(t testing.TB, id Identity) Token {
 			"--module",
 			softHSMLibrary,
 			"--token-label",
-			"test",
+			label,
 			"--pin",
 			PIN,
 			"--type",
@@ -46,7 +65,8 @@ func NewToken(t testing.TB, id Identity) Token {
 		)
 	}
 
-	return Token{dir: filepath.Join(tokens, must(os.ReadDir(tokens))[0].Name()), unplugged: filepath.Join(t.TempDir(), "token")}
+	created := slices.DeleteFunc(must(filepath.Glob(pattern)), func(dir string) bool { return slices.Contains(others, dir) })
+	return Token{dir: created[0], unplugged: filepath.Join(t.TempDir(), "token")}
 }
 
 // Unplug removes the token.
