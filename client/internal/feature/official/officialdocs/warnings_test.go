@@ -140,3 +140,24 @@ func TestDecisionOfUnrecordedMembersIsDoubted(t *testing.T) { // [O20]
 		}
 	}
 }
+
+// Only release 0.1.0 announced such a result, so no command can produce it.
+func TestResultThatPassedBelowHalfIsDoubted(t *testing.T) {
+	for votesFor, want := range map[int][]Warning{1: {{Key: "issuing.passed_by_tie", List: "3 (1/8)", DoubtsResult: true}}, 4: nil} {
+		vote := meeting.Voting{ID: "v", State: meeting.Announced, Opened: time.Now()}
+		vote.Plan.Kind = meeting.Approval
+		vote.Result = poll.Result{Verdict: poll.Passed, Reason: poll.ChairmanVotedFor, For: votesFor, Against: votesFor, Base: 8}
+
+		var context agenda.MeetingContext
+		context.State.Agenda = []meeting.ItemID{"i"}
+		context.State.Items = map[meeting.ItemID]meeting.AgendaItem{"i": {ID: "i", Number: "3"}}
+		context.State.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{vote}}}
+
+		var v View
+		v.Ref.Type = official.Minutes
+		v.fillWarnings(context, official.Version{})
+		if got := v.Warnings(nil, nil, nil); !slices.Equal(got, want) {
+			t.Errorf("%d of 8 votes: got %+v", votesFor, got)
+		}
+	}
+}
