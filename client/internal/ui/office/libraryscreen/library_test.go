@@ -1,190 +1,282 @@
-package libraryscreen
+package libraryscreen_test
 
 import (
+	"os"
 	"slices"
 	"testing"
 
-	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/device/devicetest"
-	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/office/library"
-	"phonghop/client/internal/feature/office/library/librarytest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
-const lawsFolder = "Văn bản pháp luật"
+const (
+	lawsFolder    = "Văn bản pháp luật"
+	staffFolder   = "Công tác cán bộ" // only for the Secretary and the Chair
+	privateFolder = "Bài phát biểu"   // of the Secretary
+)
 
-func sampleFake() *screentest.Fake {
-	f := &screentest.Fake{CurrentSignInStage: device.StageSignedIn, Library: librarytest.Sample()}
-	f.MeetingsView.Loaded = true
-	return f
+var privateShelfID = meeting.PrivateShelfID(apptest.Secretary)
+
+func folder(id meeting.ItemID, title string) meeting.AddItem {
+	return meeting.AddItem{ID: id, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: title}}
 }
 
-func memberFake() *screentest.Fake {
-	f := sampleFake()
-	f.Library.Shared.CanEdit = false
-	f.Library.Shared.CanUpload = false
-	f.Library.Private.Folders = nil
-	return f
+func fillLibrary(r *apptest.Room) {
+	staff := folder("staff", staffFolder)
+	staff.Restricted = true
+	staff.Audience = []meeting.PersonID{apptest.Secretary, apptest.Chair}
+	decrees := folder("decrees", "Nghị định")
+	decrees.Parent = "laws"
+
+	r.DoIn(meeting.SharedShelfID, apptest.Secretary,
+		meeting.Create{Description: meeting.Description{Title: "Thư viện chung", Purpose: meeting.ForLibrary}},
+		staff,
+		folder("laws", lawsFolder),
+		decrees,
+		r.NewDocument("staff", "plan", "Quy hoạch cán bộ 2026–2031", 6),
+		r.NewDocument("laws", "law", "Luật Tổ chức chính quyền địa phương số 72/2025/QH15", 4),
+		r.NewDocument("laws", "rules", "Quy chế làm việc của Ủy ban nhân dân", 2),
+	)
+	r.DoIn(privateShelfID, apptest.Secretary,
+		meeting.Create{Description: meeting.Description{Title: "Thư viện của tôi", Purpose: meeting.ForPrivateLibrary}},
+		folder("drafts", privateFolder),
+	)
+
+	leaders := []roster.GroupMember{{Person: apptest.Chair}, {Person: apptest.ViceChair}}
+	r.ChangeRoster(roster.SetGroup{Group: roster.Group{ID: "leaders", Name: "Lãnh đạo", Members: leaders}})
 }
 
-// taps returns a setup that opens the library and taps the labels, which may be translation keys.
-func taps(labels ...string) func(*screentest.Harness) {
-	return func(s *screentest.Harness) {
-		s.OpenPlace(shell.PlaceLibrary)
-		tap(s, labels...)
-	}
-}
-
-func tap(s *screentest.Harness, labels ...string) {
-	s.T.Helper()
+// tap taps the labels, which may be translation keys.
+func tap(w *apptest.Window, labels ...string) {
+	w.T.Helper()
 	for _, label := range labels {
-		if label == "common.edit" && s.ShowsTables() { // a table has a menu instead of the edit mode
-			label = "common.more_actions"
-		}
 		if i18n.HasTranslation(label) {
 			label = i18n.T(label)
 		}
-		if !s.TapIcon(label) {
-			s.Tap(label)
-		}
-		s.RunQueuedWork()
+		w.Tap(label)
 	}
 }
 
-// withPickedFiles returns options whose file picker returns a file of 3 MB and one of 1 MB.
-func withPickedFiles() shell.Options {
-	o := screentest.VietnameseOptions(1)
-	o.PickFiles = func(_ bool, chosen func([]desk.File)) {
-		chosen([]desk.File{{Name: "Báo cáo.pdf", Size: 3_000_000}, {Name: "Phụ lục.pdf", Size: 1_000_000}})
-	}
-	return o
+func openLibrary(w *apptest.Window, labels ...string) {
+	w.T.Helper()
+	w.OpenPlace(shell.PlaceLibrary)
+	tap(w, labels...)
 }
 
-func cases() []screentest.Case {
-	vi := screentest.VietnameseOptions(1)
-	small := fyne.NewSize(1024, 768)
-	return []screentest.Case{
-		{"shelf", sampleFake, vi, small, taps()},
-		{"private-empty-phone", memberFake, vi, screentest.PhoneSize, taps("library.private")},
-		{"folder-phone-large", memberFake, screentest.VietnameseOptions(2), screentest.PhoneSize, taps(lawsFolder)},
-		{"folder-edit-en-dark", sampleFake, screentest.EnglishOptions(theme.Dark), small, taps(lawsFolder, "common.edit")},
-		{"audience", sampleFake, vi, small, taps("Công tác cán bộ", "common.edit", "library.edit_folder")},
-		{
-			"quota-phone",
-			sampleFake,
-			withPickedFiles(),
-			screentest.PhoneSize,
-			taps("library.private", "Bài phát biểu", "desk.add_documents"),
-		},
-		{"copy-phone", sampleFake, vi, screentest.PhoneSize, taps(lawsFolder, "common.edit", "library.copy")},
+func start(r *apptest.Room, person meeting.PersonID, labels ...string) *apptest.Window {
+	r.T.Helper()
+	fillLibrary(r)
+	w := r.Open(person)
+	openLibrary(w, labels...)
+	return w
+}
+
+func expectDocuments(r *apptest.Room, shelfID string, folder meeting.ItemID, want int) {
+	r.T.Helper()
+	if got := r.StateOf(shelfID).Contents[folder].Documents; len(got) != want {
+		r.T.Errorf("the folder %s has %+v, want %d documents", folder, got, want)
 	}
 }
 
-func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, cases()) }
-
-func TestNothingIsClipped(t *testing.T) { screentest.AssertNotClipped(t, cases()) }
-
-func start(t *testing.T, f *screentest.Fake, labels ...string) *screentest.Harness {
-	s := screentest.New(t, f, withPickedFiles(), screentest.TabletSize)
-	tap(s, labels...)
-	return s
+func pdfFile(name string) apptest.File {
+	return apptest.File{Name: name, Data: servertest.PDF(name, 1)}
 }
 
-func expectActions(s *screentest.Harness, calls ...any) {
-	s.T.Helper()
-	if got, want := s.Fake.Library.Actions, devicetest.Calls(calls...); !slices.Equal(got, want) {
-		s.T.Errorf("got actions %q, want %q", got, want)
-	}
+// chooseTooLargeFile makes the user choose a file that fits on no private shelf, and then the others.
+func chooseTooLargeFile(w *apptest.Window, others ...apptest.File) {
+	paths := w.Desktop.Choose(append([]apptest.File{pdfFile("Báo cáo.pdf")}, others...)...)
+	w.Must(os.Truncate(paths[0], meeting.MaxPrivateShelfBytes+1_000_000)) // a sparse file
 }
 
 func TestMemberKeepsAFolderButCannotEditIt(t *testing.T) {
-	s := start(t, memberFake(), "library.title", "Công tác cán bộ", "library.keep")
-	expectActions(s, "keep staff true")
-	if s.ShowsText(i18n.T("common.edit")) || s.ShowsText(i18n.T("desk.add_documents")) {
-		t.Error("a member is offered to edit the shared shelf")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, apptest.Member)
+		w.ExpectNoText(staffFolder, i18n.T("library.keep"))
 
-	s.Fake.Library.Shared.Folders = nil
-	s.Update()
-	if !s.ShowsText(i18n.T("library.folder_gone")) {
-		t.Error("a folder stays open after it was hidden")
-	}
+		tap(w, lawsFolder, "library.keep")
+		w.ExpectNoText(i18n.T("common.edit"), i18n.T("desk.add_documents"))
+		w.Back()
+		w.ExpectText(i18n.T("library.keep"))
+
+		tap(w, lawsFolder)
+		r.DoIn(meeting.SharedShelfID, apptest.Secretary, meeting.SetAudience{ID: "laws", Restricted: true})
+		w.ExpectText(i18n.T("library.folder_gone"))
+
+		openLibrary(w, "library.private")
+		w.ExpectText(i18n.T("library.private_help"))
+	})
 }
 
 func TestAddRestrictedFolder(t *testing.T) {
-	s := start(t, sampleFake(), "library.title", "library.new_folder", "common.save")
-	expectActions(s)
-	s.Window.Canvas().Focus(s.TopView().(*titleForm).Field.Focusable())
-	s.TypeText("Mật")
-	tap(s, "library.chosen", "Lãnh đạo", "Nguyễn Văn An")
-	s.Window.Canvas().Focus(s.TopView().(*titleForm).audience.query.Focusable())
-	s.TypeText("cong an")
-	if s.ShowsText("Lê Thị Vân") {
-		t.Error("the search does not narrow the list")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, apptest.Secretary, "library.new_folder", "common.save")
+		if events := r.TakeEvents(); len(events) > 0 {
+			r.T.Errorf("a folder without a name was added: %+v", events)
+		}
 
-	tap(s, "Phạm Văn Dũng", "common.save")
-	expectActions(s, `add "Mật" to library/ {true [binh dung]}`)
+		w.Fill(i18n.T("library.name"), "Mật")
+		tap(w, "library.chosen", "Lãnh đạo", "Đỗ Khắc Tường")
+		w.Act(func() { apptest.FindAll[*input.TextField](w)[1].SetText("xay dung") })
+		w.ExpectNoText("Lê Thu Hà")
+		tap(w, "Phạm Văn Bình", "common.save")
+
+		shelf := r.StateOf(meeting.SharedShelfID)
+		added := shelf.Agenda[len(shelf.Agenda)-1]
+		if title := shelf.ItemDetails(added).Title; title != "Mật" {
+			r.T.Fatalf("the last folder is %q", title)
+		}
+		for person, want := range map[meeting.PersonID]bool{apptest.ViceChair: true, apptest.Member: true, apptest.Chair: false} {
+			if got := shelf.MaySeeItem(person, added); got != want {
+				r.T.Errorf("%s may read the folder: %t", person, got)
+			}
+		}
+	})
 }
 
 func TestFileThatDoesNotFitIsNotUploaded(t *testing.T) {
-	s := start(t, sampleFake(), "library.title", "library.private", "Bài phát biểu", "desk.add_documents")
-	expectActions(s, "upload Phụ lục.pdf to drafts")
-	if s.TopView().(*folderPage).data.Problem == "" {
-		t.Error("no message about the quota")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, apptest.Secretary, "library.private", privateFolder)
+		chooseTooLargeFile(w, pdfFile("Phụ lục.pdf"))
+		tap(w, "desk.add_documents")
+
+		quota := i18n.FormatFileSize(meeting.MaxPrivateShelfBytes)
+		w.ExpectText(i18n.T("library.does_not_fit", "Báo cáo.pdf", i18n.FormatFileSize(501_000_000), quota, quota), "Phụ lục")
+		expectDocuments(r, privateShelfID, "drafts", 1)
+	})
 }
 
 func TestMoveStaysOnItsShelf(t *testing.T) {
-	s := start(t, sampleFake(), "library.title", "Công tác cán bộ", "common.edit", "library.move")
-	if s.ShowsText("Bài phát biểu") {
-		t.Error("a folder of the other shelf is offered")
-	}
-	tap(s, lawsFolder)
-	expectActions(s,
-		devicetest.Submitted{Meeting: meeting.SharedShelfID, Command: meeting.MoveDocument{Item: "staff", Document: "plan", To: "laws"}})
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, apptest.Secretary, lawsFolder, "common.edit", "library.move")
+		w.ExpectNoText(privateFolder)
+
+		tap(w, staffFolder)
+		expectDocuments(r, meeting.SharedShelfID, "laws", 1)
+		expectDocuments(r, meeting.SharedShelfID, "staff", 2)
+	})
 }
 
 func TestCopyToMoreReadersNeedsConfirmation(t *testing.T) {
-	f := sampleFake()
-	f.Library.Exposes = library.Exposure{Widens: true, Names: []string{"Trần Thị Bình"}}
-	s := start(t, f, "library.title", "Công tác cán bộ", "common.edit", "library.copy", lawsFolder)
-	expectActions(s)
-	if !s.DialogShowsText(i18n.N("library.widens_names", 1, "Trần Thị Bình")) {
-		t.Fatal("the new reader is not named")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, apptest.Secretary, staffFolder, "common.edit", "library.copy", lawsFolder)
+		w.ExpectText("Lưu Thị Hoài Ngân")
+		w.ExpectNoText("Đỗ Khắc Tường")
+		expectDocuments(r, meeting.SharedShelfID, "laws", 2)
 
-	s.TapDialogButton(i18n.T("library.add_anyway"))
-	expectActions(s, "copy plan to laws")
+		tap(w, "library.add_anyway")
+		expectDocuments(r, meeting.SharedShelfID, "laws", 3)
+		expectDocuments(r, meeting.SharedShelfID, "staff", 1)
+	})
 }
 
 func TestDeskRenamesADocumentFromItsRow(t *testing.T) {
-	s := screentest.New(t, sampleFake(), screentest.DeskOptions(), screentest.DeskSize)
-	taps(lawsFolder)(s)
-	s.AssertScreenshot("folder-desk")
-	uitest.TapText(s.Window.Canvas(), i18n.T("common.more_actions"))
-	tap(s, "library.rename")
-	if form, ok := s.TopView().(*titleForm); !ok || form.Field.Text() == "" {
-		t.Errorf("%s is open", s.TopViewTypeName())
+	uitest.RequireDesktop(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		fillLibrary(r)
+		w := r.Open(apptest.Secretary, apptest.Mouse, apptest.Size(1366, 768))
+		openLibrary(w, staffFolder, "common.more_actions", "library.rename")
+		if got := w.Field(i18n.T("library.name")).Text(); got != "Quy hoạch cán bộ 2026–2031" {
+			r.T.Errorf("the form starts with %q", got)
+		}
+
+		w.Fill(i18n.T("library.name"), "Quy hoạch mới")
+		tap(w, "common.save")
+		if got := r.StateOf(meeting.SharedShelfID).Contents["staff"].Documents[0].Title; got != "Quy hoạch mới" {
+			r.T.Errorf("the title is %q", got)
+		}
+	})
+}
+
+func TestReplacingTakesOneFile(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, apptest.Secretary, staffFolder, "common.edit")
+		w.Desktop.Choose(pdfFile("first.pdf"), pdfFile("second.pdf"))
+		tap(w, "library.replace")
+
+		if got := r.StateOf(meeting.SharedShelfID).Contents["staff"].Documents[0].Versions; len(got) != 2 {
+			r.T.Errorf("versions: %+v", got)
+		}
+	})
+}
+
+// showActions makes the actions of a folder or, in a table, those of its first document visible.
+func showActions(w *apptest.Window, ofDocument bool) {
+	switch {
+	case w.Button(i18n.T("common.edit")) != nil:
+		tap(w, "common.edit")
+	case ofDocument:
+		tap(w, "common.more_actions")
+	default:
+		menus := apptest.FindAll[*widget.IconButton](w)
+		at := slices.IndexFunc(menus, func(b *widget.IconButton) bool { return b.Name() == i18n.T("common.more_actions") })
+		w.Act(func() { test.Tap(menus[at]) })
 	}
 }
 
-func TestReplacingOffersOneFile(t *testing.T) {
-	options := withPickedFiles()
-	allowsSeveral := true
-	options.PickFiles = func(multiple bool, _ func([]desk.File)) { allowsSeveral = multiple }
-	s := screentest.New(t, sampleFake(), options, screentest.TabletSize)
-	taps(lawsFolder, "common.edit")(s)
-	tap(s, "library.replace")
-	if allowsSeveral {
-		t.Error("the chooser offers several files as the new version")
+func openAudienceForm(w *apptest.Window) {
+	openLibrary(w, staffFolder)
+	showActions(w, false)
+	tap(w, "library.edit_folder")
+}
+
+func TestSnapshots(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		fillLibrary(r)
+		w := r.Open(apptest.Secretary, apptest.Size(1024, 768))
+		openLibrary(w)
+		w.ExpectSnapshot("shelf")
+
+		openAudienceForm(w)
+		w.ExpectSnapshot("audience")
+
+		w.Restart(apptest.Mouse, apptest.Size(1366, 768))
+		openLibrary(w, lawsFolder)
+		w.ExpectSnapshot("folder-desk")
+	})
+}
+
+func TestLayouts(t *testing.T) {
+	for name, open := range map[string]func(*apptest.Window){
+		"shelf":    func(w *apptest.Window) { openLibrary(w) },
+		"audience": openAudienceForm,
+		"folder": func(w *apptest.Window) {
+			openLibrary(w, lawsFolder)
+			if w.Button(i18n.T("common.edit")) != nil {
+				tap(w, "common.edit")
+			}
+		},
+		"quota": func(w *apptest.Window) {
+			chooseTooLargeFile(w)
+			openLibrary(w, "library.private", privateFolder, "desk.add_documents")
+		},
+		"copy": func(w *apptest.Window) {
+			openLibrary(w, lawsFolder)
+			showActions(w, true)
+			tap(w, "library.copy")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			apptest.Run(t, func(r *apptest.Room) {
+				fillLibrary(r)
+				w := r.Open(apptest.Secretary)
+				w.CheckLayouts(name, func() { open(w) })
+			})
+		})
 	}
+
+	t.Run("empty", func(t *testing.T) {
+		apptest.Run(t, func(r *apptest.Room) {
+			w := r.Open(apptest.Member)
+			w.CheckLayouts("private-empty", func() { openLibrary(w, "library.private") })
+		})
+	})
 }
