@@ -1,4 +1,4 @@
-package consultationscreen
+package consultationscreen_test
 
 import (
 	"testing"
@@ -6,296 +6,314 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/office/consultations/consultationtest"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/protocol"
 )
 
-var desktop, phone = fyne.NewSize(1024, 768), fyne.NewSize(390, 844)
+const (
+	pollID    = "plan"
+	pollTitle = "Dự thảo Kế hoạch phòng, chống thiên tai năm 2027"
+	pastTitle = "Điều chỉnh kế hoạch sử dụng đất"
+)
 
-// fakeAt returns a fake whose consultation is at a stage. From StageOpen on, the leader and one member have answered.
-func fakeAt(user meeting.PersonID, stage meeting.ConsultationStage) func() *screentest.Fake {
-	return func() *screentest.Fake {
-		f := screentest.SignedInFake()
-		f.MeetingsView.AutoOpenID = ""
-		f.Consultation = consultationtest.Submitted(user)
+// The positions of the choices.
+const (
+	agree = iota
+	disagree
+	otherOpinion
+)
 
-		h := &f.Consultation
-		if stage != meeting.StageSubmitted {
-			h.MustExecute(consultationtest.Leader, meeting.SendConsultation{Submission: 1}, meeting.AnswerConsultation{
-				Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}},
-			})
-			h.MustExecute(consultationtest.Other, meeting.AnswerConsultation{
-				Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị bố trí 300 triệu đồng."}},
-			})
-		}
+var (
+	pollPage   = route.Poll{ID: pollID}
+	agreeToAll = meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{agree}}, {Marks: []int{agree}}}}
+)
 
-		if stage == meeting.StageClosed {
-			reachDeadline(h)
-		}
+// sendPoll sends the poll. The Chair and the Reporter answer.
+func sendPoll(r *apptest.Room) {
+	r.SendConsultation(pollID, pollTitle)
+	r.DoIn(pollID, apptest.Chair, agreeToAll)
+	r.DoIn(pollID, apptest.Reporter, meeting.AnswerConsultation{
+		Ballots: []poll.Ballot{{Marks: []int{agree}}, {Marks: []int{otherOpinion}, Remark: "Đề nghị bố trí 300 triệu đồng."}},
+	})
+}
 
-		entry := func(id, title string, status protocol.ConsultationStatus) protocol.MeetingSummary {
-			return protocol.MeetingSummary{
-				ID:           id,
-				Title:        title,
-				Purpose:      string(meeting.ForOpinions),
-				Starts:       h.State.Starts,
-				Ends:         h.State.Ends,
-				Consultation: status,
-			}
-		}
+// skipToDeadline moves the server's clock to 20 seconds before the poll's deadline. Call it before a device is opened.
+func skipToDeadline(r *apptest.Room) {
+	deadline := r.StateOf(pollID).Ends
+	r.Stop() // its timer for the deadline does not follow AdvanceClock
+	r.AdvanceClock(deadline.Sub(r.Now()) - 20*time.Second)
+	r.Start()
+}
 
-		h.List = []protocol.MeetingSummary{
-			entry("land", "Điều chỉnh kế hoạch sử dụng đất", protocol.ConsultationStatus{
-				Stage:     "closed",
-				Asked:     3,
-				Answered:  3,
-				Questions: 1,
-				Passed:    1,
-			}),
-			entry(h.ID, h.State.Title, protocol.ConsultationStatus{
-				Stage:     string(stage),
-				Asked:     3,
-				Answered:  2,
-				Questions: 2,
-				Answer:    protocol.AnswerAwaited,
-			}),
-		}
-
-		return f
+// waitForResult waits until the server has closed the poll, after skipToDeadline.
+func waitForResult(r *apptest.Room) {
+	r.T.Helper()
+	r.Wait(time.Minute)
+	if stage := r.StateOf(pollID).ConsultationStage(); stage != meeting.StageClosed {
+		r.T.Fatalf("the stage is %q", stage)
 	}
 }
 
-func reachDeadline(h *consultationtest.Host) {
-	h.Clock = h.State.Ends.Add(time.Minute)
-	h.MustExecute("", meeting.EndVote{Item: meeting.ConsultationItem, Vote: "q1"})
+func open(r *apptest.Room, person meeting.PersonID, options ...apptest.Option) *apptest.Window {
+	w := r.Open(person, options...)
+	w.Go(pollPage)
+	return w
 }
 
-func open(s *screentest.Harness) { screentest.ScreensOf[*Area](s).Open(s.Fake.Consultation.ID) }
-
-func choose(s *screentest.Harness, question, mark int) {
-	screentest.FindAll[*input.Choice](s)[question].OnSelected(mark)
+func choose(w *apptest.Window, question, choice int) {
+	w.Act(func() { apptest.FindAll[*input.Choice](w)[question].Parts()[choice].(fyne.Tappable).Tapped(nil) })
 }
 
-func expectText(t *testing.T, s *screentest.Harness, text string) {
-	t.Helper()
-	if !s.ShowsText(text) {
-		t.Fatalf("the screen does not show %q", text)
-	}
+func remark(w *apptest.Window, question int) *input.TextField {
+	return apptest.FindAll[*input.TextField](w)[question]
 }
 
-func TestScreens(t *testing.T) {
-	vi := screentest.VietnameseOptions(1)
-	answering := func(s *screentest.Harness) {
-		open(s)
-		choose(s, 0, 1)
+func expectRemark(w *apptest.Window, question int, want string) {
+	w.T.Helper()
+	if got := remark(w, question).Text(); got != want {
+		w.T.Errorf("the remark is %q, want %q", got, want)
 	}
-	member := fakeAt(consultationtest.Member, meeting.StageOpen)
-
-	cases := []screentest.Case{
-		{Name: "home", Fake: member, Options: vi, Size: desktop},
-		{
-			Name:    "register",
-			Fake:    fakeAt(consultationtest.Secretary, meeting.StageOpen),
-			Options: vi,
-			Size:    desktop,
-			Setup:   func(s *screentest.Harness) { s.OpenPlace(shell.PlaceOpinions) },
-		},
-		{Name: "approve", Fake: fakeAt(consultationtest.Leader, meeting.StageSubmitted), Options: vi, Size: desktop, Setup: open},
-		{Name: "answer", Fake: member, Options: vi, Size: fyne.NewSize(800, 1280), Setup: answering},
-		{Name: "answer-phone", Fake: member, Options: vi, Size: phone, Setup: answering},
-		{Name: "answer-large-text", Fake: member, Options: screentest.VietnameseOptions(2), Size: desktop, Setup: answering},
-		{
-			Name:    "progress",
-			Fake:    fakeAt(consultationtest.Secretary, meeting.StageOpen),
-			Options: vi,
-			Size:    fyne.NewSize(800, 1280),
-			Setup:   open,
-		},
-		{
-			Name:    "result-dark",
-			Fake:    fakeAt(consultationtest.Member, meeting.StageClosed),
-			Options: screentest.EnglishOptions(theme.Dark),
-			Size:    fyne.NewSize(800, 1280),
-			Setup:   open,
-		},
-	}
-
-	screentest.AssertScreenshots(t, cases)
-	screentest.AssertNotClipped(t, cases[1:4])
-	screentest.AssertNotClipped(t, cases[6:])
 }
 
 func TestMemberAnswersOffline(t *testing.T) {
-	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
-	h := &s.Fake.Consultation
-	h.Offline = true
-	s.Tap("Cho ý kiến: " + h.State.Title)
-	choose(s, 0, 0)
-	s.Tap("Gửi ý kiến")
-	expectText(t, s, "Chưa chọn ý kiến cho nội dung 2")
-	choose(s, 1, 2)
-	s.Tap("Gửi ý kiến")
-	expectText(t, s, "đề nghị ghi ý kiến khác")
-	screentest.FindAll[*input.TextField](s)[1].SetText("Cần thêm phụ lục")
-	s.Tap("Gửi ý kiến")
-	expectText(t, s, "chỉ được tính nếu đến máy chủ trước hạn")
-	expectText(t, s, "Ý kiến khác. Cần thêm phụ lục")
-	s.Tap("Sửa ý kiến")
-	if got := screentest.FindAll[*input.TextField](s)[1].Text(); got != "Cần thêm phụ lục" {
-		t.Errorf("the form starts with %q", got)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		w := r.Open(apptest.Member)
+		r.Disconnect()
+		w.Tap("Cho ý kiến: " + pollTitle)
 
-	s.OpenPlace(shell.PlaceOpinions)
-	expectText(t, s, i18n.T("state.unsent"))
+		choose(w, 0, agree)
+		w.Tap("Gửi ý kiến")
+		w.ExpectText("Chưa chọn ý kiến cho nội dung 2")
+
+		choose(w, 1, otherOpinion)
+		w.Tap("Gửi ý kiến")
+		w.ExpectText("đề nghị ghi ý kiến khác")
+
+		remark(w, 1).SetText("Cần thêm phụ lục")
+		w.Tap("Gửi ý kiến")
+		w.ExpectText("chỉ được tính nếu đến máy chủ trước hạn", "Ý kiến khác. Cần thêm phụ lục")
+
+		w.Tap("Sửa ý kiến")
+		expectRemark(w, 1, "Cần thêm phụ lục")
+
+		w.OpenPlace(shell.PlaceOpinions)
+		w.ExpectText(i18n.T("state.unsent"))
+		r.Reconnect()
+		w.ExpectNoText(i18n.T("state.unsent"))
+		if !r.StateOf(pollID).HasAnswered(apptest.Member) {
+			r.T.Error("the answer has not reached the server")
+		}
+	})
 }
 
 func TestDeadlinePassesWhileMemberWrites(t *testing.T) {
-	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
-	open(s)
-	choose(s, 0, 1)
-	choose(s, 1, 1)
-	screentest.FindAll[*input.TextField](s)[0].SetText("Chưa rõ nguồn")
-	reachDeadline(&s.Fake.Consultation)
-	s.Update()
-	expectText(t, s, "Ý kiến gửi bây giờ không được tính")
-	s.Tap("Gửi ý kiến")
-	expectText(t, s, "Thư ký vẫn đọc được ý kiến này")
-	expectText(t, s, "Không đồng ý. Chưa rõ nguồn")
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		skipToDeadline(r)
+		w := open(r, apptest.Member)
+		choose(w, 0, disagree)
+		choose(w, 1, disagree)
+		remark(w, 0).SetText("Chưa rõ nguồn")
+
+		waitForResult(r)
+		w.ExpectText("Ý kiến gửi bây giờ không được tính")
+		w.Tap("Gửi ý kiến")
+		w.ExpectText("Thư ký vẫn đọc được ý kiến này", "Không đồng ý. Chưa rõ nguồn")
+	})
 }
 
 func TestLeaderReturnsThenApproves(t *testing.T) {
-	s := screentest.New(t, fakeAt(consultationtest.Leader, meeting.StageSubmitted)(), screentest.VietnameseOptions(1), desktop)
-	open(s)
-	s.Tap("Trả lại")
-	screentest.FindAll[*input.TextField](s)[0].SetText("Thiếu dự toán")
-	s.Tap("Trả lại")
-	expectText(t, s, "Lý do: Thiếu dự toán")
-	s.Fake.Consultation.MustExecute(consultationtest.Secretary, meeting.SubmitConsultation{})
-	s.Update()
-	s.Tap("Duyệt và gửi")
-	s.TapDialogButton("Duyệt và gửi")
-	expectText(t, s, "Gửi ý kiến")
+	apptest.Run(t, func(r *apptest.Room) {
+		r.SubmitConsultation(pollID, pollTitle)
+		w := open(r, apptest.Chair)
+		w.Tap("Trả lại")
+		w.Fill(i18n.T("consultation.return_reason"), "Thiếu dự toán")
+		w.Tap("Trả lại")
+		w.ExpectText("Lý do: Thiếu dự toán")
+
+		r.DoIn(pollID, apptest.Secretary, meeting.SubmitConsultation{})
+		w.Tap("Duyệt và gửi")
+		w.Tap("Duyệt và gửi")
+		w.ExpectText("Gửi ý kiến")
+		if stage := r.StateOf(pollID).ConsultationStage(); stage != meeting.StageOpen {
+			r.T.Errorf("the stage is %q", stage)
+		}
+	})
 }
 
 func TestRegisterSearchIgnoresAccents(t *testing.T) {
-	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
-	s.Tap("Lấy ý kiến")
-	screentest.FindAll[*input.TextField](s)[0].SetText("su dung dat")
-	s.Update()
-	if cards := screentest.FindAll[*widget.Card](s); len(cards) != 1 || cards[0].Data().Title != "Điều chỉnh kế hoạch sử dụng đất" {
-		t.Errorf("%d cards", len(cards))
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		r.FinishConsultation("land", pastTitle)
+		w := r.Open(apptest.Member)
+		w.Tap("Lấy ý kiến")
+		w.ExpectText(pollTitle, i18n.T("consultation.answered_count", 2, 4), i18n.T("consultation.passed_count", 1, 2))
+
+		w.Act(func() { apptest.FindAll[*input.TextField](w)[0].SetText("su dung dat") })
+		w.ExpectText(pastTitle)
+		w.ExpectNoText(pollTitle)
+	})
 }
 
-func TestFormClosesWhenTheAnswerArrivesFromTheServer(t *testing.T) {
-	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
-	open(s)
-	s.Fake.Consultation.MustExecute(consultationtest.Member, meeting.AnswerConsultation{
-		Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}},
+func TestFormClosesWhenTheAnswerArrivesFromAnotherDevice(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		w := open(r, apptest.Member)
+		r.DoIn(pollID, apptest.Member, agreeToAll)
+		w.ExpectText("Sửa ý kiến")
+		w.ExpectNoText("Gửi ý kiến")
 	})
-	s.Update()
-	if s.ShowsText("Gửi ý kiến") || !s.ShowsText("Sửa ý kiến") {
-		t.Error("the answer does not look sent")
-	}
 }
 
 func TestSecretaryWithAMouseGetsTheNextStepAndATableOfMembers(t *testing.T) {
 	uitest.RequireDesktop(t)
-	s := screentest.New(t, fakeAt(consultationtest.Secretary, meeting.StageOpen)(), screentest.DeskOptions(), screentest.DeskSize)
-	open(s)
-	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n != 3 {
-		t.Errorf("%d members are listed, want 3", n)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		w := open(r, apptest.Secretary, apptest.Mouse, apptest.Size(1366, 768))
+		w.ExpectText(i18n.T("consultation.answered_count", 2, 4))
+		if n := uitest.CountWholeTableRows(w.Canvas); n != 4 {
+			r.T.Errorf("%d members are listed, want 4", n)
+		}
 
-	s.Tap(i18n.T("consultation.remind"))
-	if s.Fake.Consultation.State.RemindedAt.IsZero() {
-		t.Error("the members were not reminded")
-	}
+		w.Tap(i18n.T("consultation.remind"))
+		if r.StateOf(pollID).RemindedAt.IsZero() {
+			r.T.Error("the members were not reminded")
+		}
+	})
 }
 
 func TestRemovedLeaderCanRejoin(t *testing.T) {
-	f := fakeAt(consultationtest.Secretary, meeting.StageOpen)()
-	h := &f.Consultation
-	h.MustExecute(consultationtest.Secretary, meeting.RemoveParticipant{Person: consultationtest.Leader})
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(800, 1600))
-	open(s)
-	s.Tap("Nguyễn Văn Hùng")
-	if !s.ShowsText(i18n.T("consultation.left")) {
-		t.Error("the page does not say that the member has left")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		r.DoIn(pollID, apptest.Secretary, meeting.RemoveParticipant{Person: apptest.Chair})
+		w := open(r, apptest.Secretary)
+		w.Tap("Đỗ Khắc Tường")
+		w.ExpectText(i18n.T("consultation.left"))
 
-	s.Tap(i18n.T("consultation.rejoin"))
-	if p := h.State.People[consultationtest.Leader]; !p.Member || !p.HasRole(meeting.Chair) {
-		t.Errorf("%+v", p)
-	}
+		w.Tap(i18n.T("consultation.rejoin"))
+		if p := r.StateOf(pollID).People[apptest.Chair]; !p.Member || !p.HasRole(meeting.Chair) {
+			r.T.Errorf("%+v", p)
+		}
+	})
 }
 
 func TestSecretaryCancelsOnTheSamePage(t *testing.T) {
-	f := fakeAt(consultationtest.Secretary, meeting.StageOpen)()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), desktop)
-	open(s)
-	s.TapInMenu(i18n.T("consultation.cancel"))
-	s.TopView().(*reasonForm).Field.SetText("Gửi nhầm")
-	s.Tap(i18n.T("consultation.cancel"))
-	expectText(t, s, i18n.T("consultation.cancelled_because", "Gửi nhầm"))
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		w := open(r, apptest.Secretary)
+		w.TapInMenu(i18n.T("consultation.cancel"))
+		w.Fill(i18n.T("consultation.reason"), "Gửi nhầm")
+		w.Tap(i18n.T("consultation.cancel"))
+		w.ExpectText(i18n.T("consultation.cancelled_because", "Gửi nhầm"))
+	})
 }
 
-func TestWithdrawingReplacesThePageWithTheEditor(t *testing.T) {
-	f := fakeAt(consultationtest.Secretary, meeting.StageSubmitted)()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), desktop)
-	edited := ""
-	screentest.ScreensOf[*Area](s).OpenEditor = func(id string) { edited = id }
-	open(s)
-	s.Tap(i18n.T("consultation.withdraw"))
+func TestWithdrawingNeedsTheServerAndReplacesThePageWithTheEditor(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.SubmitConsultation(pollID, pollTitle)
+		w := open(r, apptest.Secretary)
+		pages := w.PageCount()
 
-	_, stays := s.TopView().(*page)
-	if stays || edited != f.Consultation.ID || f.Consultation.State.ConsultationStage() == meeting.StageSubmitted {
-		t.Errorf("the page stays: %t; edited %q", stays, edited)
-	}
+		r.Disconnect()
+		w.Tap(i18n.T("consultation.withdraw"))
+		w.ExpectText(i18n.T("consultation.withdraw_offline"))
+
+		r.Reconnect()
+		if r.StateOf(pollID).ConsultationStage() != meeting.StageSubmitted {
+			r.T.Error("the draft was withdrawn without the server")
+		}
+
+		w.Tap(i18n.T("consultation.withdraw"))
+		w.ExpectText(i18n.T("consultation.choose_members"))
+		if stage := r.StateOf(pollID).ConsultationStage(); stage == meeting.StageSubmitted || w.PageCount() != pages {
+			r.T.Errorf("the stage is %q, and %d pages are open instead of %d", stage, w.PageCount(), pages)
+		}
+	})
 }
 
 func TestOfflineSecretaryIsNotToldThatTheLeaderHasIt(t *testing.T) {
-	f := fakeAt(consultationtest.Secretary, meeting.StageSubmitted)()
-	h := &f.Consultation
-	h.Offline = true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), desktop)
-	screentest.ScreensOf[*Area](s).OpenEditor = func(string) { t.Error("the draft was withdrawn without the server") }
-	open(s)
-	s.Tap(i18n.T("consultation.withdraw"))
-	h.MustExecute(consultationtest.Leader, meeting.ReturnConsultation{Submission: 1, Reason: "Bổ sung"})
-	if err := h.Submit(h.ID, meeting.SubmitConsultation{}); err != nil {
-		t.Fatal(err)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.SubmitConsultation(pollID, pollTitle)
+		r.DoIn(pollID, apptest.Chair, meeting.ReturnConsultation{Submission: 1, Reason: "Bổ sung"})
+		w := open(r, apptest.Secretary)
 
-	s.Update()
-	expectText(t, s, i18n.T("consultation.submission_unsent"))
+		r.Disconnect()
+		w.Tap(i18n.T("consultation.submit"))
+		w.ExpectText(i18n.T("consultation.submission_unsent"))
+		w.ExpectNoText(i18n.T("consultation.submitted_help"))
+
+		r.Reconnect()
+		w.ExpectText(i18n.T("consultation.submitted_help"))
+	})
 }
 
 func TestUnsentAnswerIsKeptUntilCancelled(t *testing.T) {
-	s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(1), desktop)
-	form := func() *answerForm { return s.TopView().(*page).form }
-	open(s)
-	choose(s, 0, 1)
-	choose(s, 1, 0)
-	form().remarks[0].SetText("Chưa rõ nguồn")
-	s.Pop()
-	open(s)
-	s.Tap("Gửi ý kiến")
-	expectText(t, s, "Không đồng ý. Chưa rõ nguồn")
-	s.Tap("Sửa ý kiến")
-	form().remarks[0].SetText("Nhầm")
-	s.Tap("Hủy")
-	s.Tap("Sửa ý kiến")
-	if form().remarks[0].Text() != "Chưa rõ nguồn" {
-		t.Error("the cancelled text is back")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		w := open(r, apptest.Member)
+		choose(w, 0, disagree)
+		choose(w, 1, agree)
+		remark(w, 0).SetText("Chưa rõ nguồn")
+
+		w.Back()
+		w.Go(pollPage)
+		w.Tap("Gửi ý kiến")
+		w.ExpectText("Không đồng ý. Chưa rõ nguồn")
+
+		w.Tap("Sửa ý kiến")
+		remark(w, 0).SetText("Nhầm")
+		w.Tap("Hủy")
+		w.Tap("Sửa ý kiến")
+		expectRemark(w, 0, "Chưa rõ nguồn")
+	})
+}
+
+func TestAnswerFormLayout(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		w := open(r, apptest.Member, apptest.LargeText, apptest.Size(1024, 768))
+		choose(w, 0, disagree)
+		w.ExpectSnapshot("answer-large-text")
+
+		w.Restart(func(s *apptest.Setup) { s.Preferences.Scale = 1 })
+		w.CheckLayouts("answer", func() { w.Go(pollPage) })
+	})
+}
+
+func TestResultLayout(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		r.DoIn(pollID, apptest.ViceChair, agreeToAll)
+		skipToDeadline(r)
+		waitForResult(r)
+
+		w := open(r, apptest.Member, apptest.Portrait)
+		w.ExpectSnapshot("result")
+		w.CheckLayouts("result", func() { w.Go(pollPage) })
+	})
+}
+
+func TestApprovalLayout(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.SubmitConsultation(pollID, pollTitle)
+		w := r.Open(apptest.Chair)
+		w.CheckLayouts("approve", func() { w.Go(pollPage) })
+	})
+}
+
+func TestSecretaryLayouts(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		sendPoll(r)
+		r.FinishConsultation("land", pastTitle)
+		w := r.Open(apptest.Secretary)
+		w.CheckLayouts("register", func() { w.OpenPlace(shell.PlaceOpinions) })
+		w.CheckLayouts("progress", func() { w.Go(pollPage) })
+	})
 }

@@ -1,82 +1,101 @@
-package consultationscreen
+package consultationscreen_test
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/office/consultations/consultationtest"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
 )
 
-// forEachScreen opens the answer form at every text size and on every screen, scrolled to its end.
-func forEachScreen(t *testing.T, check func(t *testing.T, s *screentest.Harness, v *page)) {
-	t.Helper()
-	sizes := []fyne.Size{phone, {Width: 844, Height: 390}, desktop, {Width: 1180, Height: 820}, {Width: 768, Height: 1024}}
-	for _, scale := range []float32{1, 1.25, 1.5, 1.75, 2} {
-		for _, size := range sizes {
-			t.Run(fmt.Sprintf("%.0f-%.0fx%.0f", 100*scale, size.Width, size.Height), func(t *testing.T) {
-				s := screentest.New(t, fakeAt(consultationtest.Member, meeting.StageOpen)(), screentest.VietnameseOptions(scale), size)
-				open(s)
-				v := s.TopView().(*page)
-				v.scroll.ScrollIntoView(v.form.remarks[1])
-				check(t, s, v)
-			})
+var (
+	textScales  = []float32{1, 1.25, 1.5, 1.75, 2}
+	windowSizes = []fyne.Size{
+		{Width: 390, Height: 844},
+		{Width: 844, Height: 390},
+		{Width: 1024, Height: 768},
+		{Width: 1180, Height: 820},
+		{Width: 768, Height: 1024},
+	}
+)
+
+// openFormAtItsEnd opens the answer form on a new device, and scrolls to the last remark. The result fails the test if the
+// questions have moved since.
+func openFormAtItsEnd(r *apptest.Room, scale float32, size fyne.Size) (w *apptest.Window, expectStill func(after string)) {
+	w = open(r, apptest.Member, func(s *apptest.Setup) {
+		s.Preferences.Scale = scale
+		s.Size = size
+	})
+	w.Act(func() { apptest.FindAll[*widget.Scroll](w)[0].ScrollIntoView(remark(w, 1)) })
+
+	want := positionsOfChoices(w)
+	return w, func(after string) {
+		r.T.Helper()
+		if got := positionsOfChoices(w); len(got) != 2 || !slices.Equal(got, want) {
+			r.T.Errorf("scale %v, %v: %s moves the questions from %v to %v", scale, size, after, want, got)
 		}
 	}
 }
 
-func positionsOfChoices(s *screentest.Harness) (positions []fyne.Position) {
-	for _, choice := range screentest.FindAll[*input.Choice](s) {
+func positionsOfChoices(w *apptest.Window) (positions []fyne.Position) {
+	for _, choice := range apptest.FindAll[*input.Choice](w) {
 		positions = append(positions, fyne.CurrentApp().Driver().AbsolutePositionForObject(choice))
 	}
 	return positions
 }
 
-func TestQuestionsStayStill(t *testing.T) {
-	forEachScreen(t, func(t *testing.T, s *screentest.Harness, v *page) {
-		h := &s.Fake.Consultation
-		want := positionsOfChoices(s)
-		for _, step := range []struct {
-			name string
-			do   func()
-		}{
-			{"an answer", func() { choose(s, 0, 0) }},
-			{"a missing answer", v.form.send},
-			{"another answer", func() { choose(s, 0, 1) }},
-			{"another opinion", func() { choose(s, 1, 2) }},
-			{"a reminder", func() { h.MustExecute(consultationtest.Secretary, meeting.RemindConsulted{}) }},
-			{"a lost connection", func() { h.Offline = true }},
-			{"the deadline", func() { reachDeadline(h) }},
-		} {
-			step.do()
-			s.Update()
-			if got := positionsOfChoices(s); len(got) != 2 || !slices.Equal(got, want) {
-				t.Fatalf("%s moves the questions from %v to %v", step.name, want, got)
+func TestAnswersAndErrorsMoveNoQuestionAndCoverNoButton(t *testing.T) {
+	for _, scale := range textScales {
+		apptest.Run(t, func(r *apptest.Room) {
+			sendPoll(r)
+			for _, size := range windowSizes {
+				w, expectStill := openFormAtItsEnd(r, scale, size)
+				for _, problem := range uitest.MessageProblems(w.Canvas, func() { w.Tap(i18n.T("consultation.send_answer")) }) {
+					r.T.Errorf("scale %v, %v: %s", scale, size, problem)
+				}
+				w.ExpectText(i18n.T("consultation.choose", 1))
+				expectStill("a missing answer")
+
+				choose(w, 0, agree)
+				w.ExpectNoText(i18n.T("consultation.choose", 1))
+				expectStill("an answer")
+
+				choose(w, 0, disagree)
+				expectStill("another answer")
+
+				choose(w, 1, otherOpinion)
+				expectStill("another opinion")
+
+				r.Disconnect()
+				expectStill("a lost connection")
+
+				r.Reconnect()
+				w.Controller.Device.Close()
 			}
-		}
-	})
+		})
+	}
 }
 
-func TestErrorCoversNoButton(t *testing.T) {
-	forEachScreen(t, func(t *testing.T, s *screentest.Harness, v *page) {
-		for _, problem := range uitest.MessageProblems(s.Window.Canvas(), v.form.send) {
-			t.Error(problem)
-		}
+// The deadline passes only once in a room, so each window is checked at one text scale.
+func TestReminderAndDeadlineMoveNoQuestion(t *testing.T) {
+	for i, size := range windowSizes {
+		apptest.Run(t, func(r *apptest.Room) {
+			sendPoll(r)
+			skipToDeadline(r)
+			w, expectStill := openFormAtItsEnd(r, textScales[len(textScales)-1-i], size)
 
-		if uitest.CountMessages(s.Window.Canvas()) != 1 || v.form.problem != i18n.T("consultation.choose", 1) {
-			t.Errorf("the error %q is not shown", v.form.problem)
-		}
+			r.DoIn(pollID, apptest.Secretary, meeting.RemindConsulted{})
+			expectStill("a reminder")
 
-		choose(s, 0, 0)
-		if uitest.CountMessages(s.Window.Canvas()) != 0 {
-			t.Error("the error stays after the answer")
-		}
-	})
+			waitForResult(r)
+			w.ExpectText(i18n.T("consultation.too_late_help"))
+			expectStill("the deadline")
+		})
+	}
 }
