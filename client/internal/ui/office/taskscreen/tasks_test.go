@@ -1,525 +1,366 @@
-package taskscreen
+package taskscreen_test
 
 import (
-	"reflect"
-	"strings"
+	"slices"
 	"testing"
 	"time"
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/device/devicetest"
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/office/tasks"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/sitting/minutesscreen"
-	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
-// areaUnderTest returns the Area that the harness runs.
-func areaUnderTest(s *screentest.Harness) *Area { return screentest.ScreensOf[*Area](s) }
+// user has received tasks from the Chair, and has assigned tasks to the Reporter.
+const user = apptest.ViceChair
 
-var (
-	sampleChair    = task.Party{Person: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}
-	sampleDirector = task.Party{Person: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính"}
-	currentUser    = task.Party{
-		Person:   screentest.SampleUser.ID,
-		Name:     screentest.SampleUser.Name,
-		Position: screentest.SampleUser.Position,
-	}
+const (
+	newTask    = "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh"
+	lateTask   = "Làm việc với Sở Xây dựng về tiến độ khu đô thị ven sông"
+	judgedTask = "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp"
+	askedTask  = "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường"
+	theirTask  = "Lập danh mục dự án trọng điểm"
 )
 
-// fakeWithTasks returns a fake controller whose user is a deputy chair. The user has received tasks from the chair and
-// has assigned tasks to other people.
-func fakeWithTasks() *screentest.Fake {
-	f := screentest.SignedInFake()
-	mine := func(id, what, due string, state task.State, days int, late bool) tasks.TaskRow {
-		return tasks.TaskRow{
-			IsAssignee:       true,
-			Overdue:          late,
-			DaysFromDeadline: days,
-			Task: task.Task{
-				ID:          task.ID(id),
-				Description: what,
-				Due:         due,
-				Assigner:    sampleChair,
-				Assignee:    currentUser,
-				State:       state,
-				AssignedAt:  screentest.SampleMeetingTime.AddDate(0, 0, -20),
-				UpdatedAt:   screentest.SampleMeetingTime,
-			},
-		}
-	}
+func ref(id task.ID) task.Ref { return task.Ref{Task: id} }
 
-	fresh := mine(
-		"new",
-		"Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh",
-		"2026-12-11",
-		task.Open,
-		14,
-		false,
+func assign(id task.ID, to meeting.PersonID, description, due string) task.Assign {
+	return task.Assign{Ref: ref(id), Description: description, Assignee: task.Party{Person: to}, Due: due}
+}
+
+// letUserAssign publishes the sample meeting with the user as its second chair.
+func letUserAssign(r *apptest.Room) {
+	r.PublishWithoutDocuments()
+	r.Do(apptest.Secretary, meeting.SetParticipant{
+		Participant: meeting.Participant{Person: user, Member: true, Roles: []meeting.Role{meeting.Chair}},
+	})
+}
+
+// addTasks gives the user a task in each state, and waits until the next morning, when one of them is overdue.
+func addTasks(r *apptest.Room) {
+	letUserAssign(r)
+	late := assign("late", user, lateTask, "2026-11-23")
+	late.Source = task.Source{Meeting: apptest.MeetingID, Item: apptest.BudgetItem}
+	r.DoTask(apptest.Chair,
+		assign("new", user, newTask, "2026-12-11"),
+		late,
+		assign("soon", user, "Chuẩn bị nội dung tiếp công dân tháng 12", "2026-11-26"),
+		assign("going", user, "Chỉ đạo xây dựng kế hoạch chuyển đổi số giai đoạn 2027 - 2030", "2026-12-31"),
+		assign("done", user, "Dự lễ khởi công trường trung học phổ thông Tân Mai", ""),
+		task.Confirm{Ref: ref("done")},
 	)
 
-	fresh.NeedsAction = true
-	fresh.HasUnseenChange = true
-	given := func(id, what, due string, state task.State) tasks.TaskRow {
-		return tasks.TaskRow{
-			IsApprover: true,
-			Task: task.Task{
-				ID:          task.ID(id),
-				Description: what,
-				Due:         due,
-				Assigner:    currentUser,
-				Assignee:    sampleDirector,
-				State:       state,
-				AssignedAt:  screentest.SampleMeetingTime.AddDate(0, 0, -9),
-				UpdatedAt:   screentest.SampleMeetingTime,
-			},
-		}
-	}
+	theirs := assign("theirs", apptest.Reporter, theirTask, "2026-12-18")
+	theirs.Helpers = []task.Party{{Person: apptest.Member}}
+	r.DoTask(user,
+		task.Accept{Ref: ref("late")},
+		task.Accept{Ref: ref("soon")},
+		task.Accept{Ref: ref("going")},
+		task.Report{Ref: ref("late"), Message: task.Message{Step: "report", Text: "Đã họp với các sở, đang tổng hợp ý kiến."}},
+		assign("judge", apptest.Reporter, judgedTask, "2026-11-24"),
+		assign("asks", apptest.Reporter, askedTask, "2026-11-27"),
+		theirs,
+	)
 
-	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
-	judge.NeedsAction = true
-	judge.Result = task.HistoryStep{
-		Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}},
-		ID:    "h1",
-		Kind:  task.TaskSubmitted{}.Kind(),
-		By:    "ha",
-		At:    screentest.SampleMeetingTime,
+	const fileName = "Tờ trình 131.pdf"
+	result := task.Message{
+		Step:  "result",
 		Text:  "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC.",
+		Files: []task.File{{Name: fileName, Hash: r.Upload(apptest.Reporter, fileName, servertest.PDF("Tờ trình", 27))}},
 	}
+	r.DoTask(apptest.Reporter,
+		task.Accept{Ref: ref("theirs")},
+		task.Accept{Ref: ref("asks")},
+		task.SetDue{Ref: ref("asks"), Step: "extension", Due: "2026-12-04", Text: "Còn 12 xã chưa gửi số liệu."},
+		task.Submit{Ref: ref("judge"), Message: result},
+	)
 
-	asks := given("asks", "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường", "2026-11-27", task.Accepted)
-	asks.NeedsAction = true
-	asks.DaysFromDeadline = 4
-
-	asks.Extension = task.RequestToAssigner{
-		ID:   "w1",
-		By:   "ha",
-		At:   screentest.SampleMeetingTime,
-		Due:  "2026-12-04",
-		Text: "Còn 12 xã chưa gửi số liệu.",
-	}
-
-	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
-	theirs.DaysFromDeadline = 19
-	f.TaskBoard = tasks.Board{
-		Loaded: true,
-		AssignedToUser: []tasks.TaskRow{fresh,
-			mine("late", "Làm việc với Sở Xây dựng về tiến độ khu đô thị ven sông", "2026-11-18", task.Accepted, 3, true),
-			mine("soon", "Chuẩn bị nội dung tiếp công dân tháng 12", "2026-11-25", task.Accepted, 2, false),
-			mine("going", "Chỉ đạo xây dựng kế hoạch chuyển đổi số giai đoạn 2027 - 2030", "2026-12-31", task.Accepted, 28, false),
-			mine("done", "Dự lễ khởi công trường trung học phổ thông Tân Mai", "2026-11-10", task.Confirmed, 0, false)},
-		AssignedByUser: []tasks.TaskRow{judge, asks, theirs},
-	}
-
-	f.History = []tasks.HistoryEntry{
-		{
-			HistoryStep: task.HistoryStep{
-				Kind: task.Reported{}.Kind(),
-				By:   screentest.SampleUser.ID,
-				At:   screentest.SampleMeetingTime,
-				Text: "Đã họp với các sở, đang tổng hợp ý kiến.",
-			},
-			AuthorName: screentest.SampleUser.Name,
-		},
-		{
-			HistoryStep: task.HistoryStep{
-				Kind: task.TaskSubmitted{}.Kind(),
-				By:   "ha",
-				At:   screentest.SampleMeetingTime.Add(-time.Hour),
-				Text: "Đã tiếp thu đủ ý kiến của các thành viên.",
-			},
-			AuthorName: sampleDirector.Name,
-		},
-		{
-			HistoryStep: task.HistoryStep{
-				Kind: task.TaskAccepted{}.Kind(),
-				By:   screentest.SampleUser.ID,
-				At:   screentest.SampleMeetingTime.AddDate(0, 0, -2),
-			},
-			AuthorName: screentest.SampleUser.Name,
-		},
-		{
-			HistoryStep: task.HistoryStep{
-				Kind: task.Assigned{}.Kind(),
-				By:   "lan",
-				For:  "khoi",
-				At:   screentest.SampleMeetingTime.AddDate(0, 0, -3),
-				To:   currentUser,
-			},
-			AuthorName:     "Đỗ Thị Lan",
-			OnBehalfOfName: sampleChair.Name,
-		}}
-
-	f.Origin = tasks.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
-	return f
+	r.AdvanceClock(24 * time.Hour)
 }
 
-func openTaskList(s *screentest.Harness) { s.OpenPlace(shell.PlaceTasks) }
-
-func openAssignedTab(s *screentest.Harness) {
-	openTaskList(s)
-	s.TopView().(*tasksPage).selectTab(1)
+// skipToNextDay lets a day pass. The open device learns the time when it reconnects.
+func skipToNextDay(r *apptest.Room) {
+	r.Disconnect()
+	r.AdvanceClock(24 * time.Hour)
+	r.Reconnect()
 }
 
-func setupThatOpensTask(id task.ID) func(*screentest.Harness) {
-	return func(s *screentest.Harness) { areaUnderTest(s).OpenTask(id) }
+// start calls addTasks and shows a task to the user.
+func start(r *apptest.Room, id task.ID) *apptest.Window {
+	addTasks(r)
+	w := r.Open(user)
+	w.Go(route.Task{ID: id})
+	return w
 }
 
-func setupThatOpensActionForm(id task.ID, build formActionBuilder) func(*screentest.Harness) {
-	return func(s *screentest.Harness) {
-		areaUnderTest(s).OpenTask(id)
-		s.TopView().(*taskPage).openForm(build(s.TopView().(*taskPage)))
-		s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
+// find returns the first task of a person that matches, as the server has it, or the zero Task.
+func find(r *apptest.Room, person meeting.PersonID, match func(task.Task) bool) task.Task {
+	_, all, err := r.Services().Registry.Tasks().History(r.T.Context(), string(person))
+	r.Must(err)
+	if at := slices.IndexFunc(all, match); at >= 0 {
+		return all[at]
+	}
+	return task.Task{}
+}
+
+// stored returns a task of the user as the server has it.
+func stored(r *apptest.Room, id task.ID) task.Task {
+	return find(r, user, func(x task.Task) bool { return x.ID == id })
+}
+
+func described(description string) func(task.Task) bool {
+	return func(x task.Task) bool { return x.Description == description }
+}
+
+func lastStep(r *apptest.Room, id task.ID) task.HistoryStep {
+	steps := stored(r, id).Steps
+	return steps[len(steps)-1]
+}
+
+func press(w *apptest.Window, keys ...string) {
+	w.T.Helper()
+	for _, key := range keys {
+		w.Tap(i18n.T(key))
 	}
 }
 
-type taskScreenCase struct {
-	size    fyne.Size
-	options shell.Options
-	fake    func() *screentest.Fake
-	setup   func(*screentest.Harness)
+// textField returns the only text field of a form.
+func textField(w *apptest.Window) *input.TextField { return apptest.FindAll[*input.TextField](w)[0] }
+
+// write adds text to the form's field. Tablets do not focus it by themselves.
+func write(w *apptest.Window, text string) {
+	w.Canvas.Focus(textField(w).Focusable())
+	w.Type(text)
 }
 
-// taskScreenCases returns the cases that have a snapshot.
-func taskScreenCases() map[string]taskScreenCase {
-	dark := shell.Options{
-		Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1},
-		PickFiles:   screentest.StubPickFiles,
-		Consoles:    screentest.StubConsoles,
-	}
-
-	upright := fyne.NewSize(800, 1280)
-	nobody := func() *screentest.Fake {
-		f := screentest.SignedInFake()
-		f.TaskBoard = tasks.Board{Loaded: true}
-		f.MayAssign = true
-		return f
-	}
-
-	gives := func() *screentest.Fake {
-		f := fakeWithTasks()
-		f.MayAssign = true
-		return f
-	}
-
-	away := func() *screentest.Fake {
-		f := fakeWithTasks()
-		f.MeetingsView.Status.ConnState = session.ConnOffline
-		f.MeetingsView.Status.PendingCommands = 1
-		f.TaskBoard.AssignedToUser[0].State = task.Accepted
-		f.TaskBoard.AssignedToUser[0].NeedsAction = false
-		f.TaskBoard.AssignedToUser[0].HasUnsentCommand = true
-		return f
-	}
-
-	return map[string]taskScreenCase{
-		"tasks-home-phone":     {screentest.PhoneSize, screentest.VietnameseOptions(1), gives, func(*screentest.Harness) {}},
-		"tasks":                {upright, screentest.VietnameseOptions(1), fakeWithTasks, openTaskList},
-		"tasks-phone":          {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, openTaskList},
-		"tasks-dark":           {screentest.TabletSize, dark, fakeWithTasks, openTaskList},
-		"tasks-200":            {screentest.PhoneSize, screentest.VietnameseOptions(2), fakeWithTasks, openTaskList},
-		"tasks-none":           {screentest.TabletSize, screentest.EnglishOptions(theme.Light), nobody, openTaskList},
-		"task-new":             {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, setupThatOpensTask("new")},
-		"task-going-away":      {screentest.TabletSize, screentest.VietnameseOptions(1), away, setupThatOpensTask("new")},
-		"task-judge":           {upright, screentest.VietnameseOptions(1), fakeWithTasks, setupThatOpensTask("judge")},
-		"task-more-time-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, setupThatOpensTask("asks")},
-		"task-200":             {screentest.PhoneSize, screentest.VietnameseOptions(2), fakeWithTasks, setupThatOpensTask("late")},
-		"task-give": {upright, screentest.VietnameseOptions(1), gives, func(s *screentest.Harness) {
-			areaUnderTest(s).openAssignTaskForm(tasks.TaskDraft{})
-			s.Window.Canvas().Unfocus()
-		}},
-		"task-give-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), gives, func(s *screentest.Harness) {
-			areaUnderTest(s).openAssignTaskForm(tasks.TaskDraft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
-		}},
-		"task-conclusion": {upright, screentest.VietnameseOptions(1), func() *screentest.Fake {
-			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-			f.MayAssign = true
-			f.SuggestedDrafts = []tasks.TaskDraft{
-				{
-					Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.",
-					Assignee:    "ha",
-					DueDate:     "2026-12-10",
-					Assigner:    "khoi",
-				},
-			}
-
-			return f
-		}, func(s *screentest.Harness) { screentest.ScreensOf[*minutesscreen.Area](s).OpenConclusion("m", "i2") }},
-		"task-write-phone": {
-			screentest.PhoneSize,
-			screentest.VietnameseOptions(1),
-			fakeWithTasks,
-			setupThatOpensActionForm("late", changeDueDateAction),
-		},
-		"task-files": {screentest.PhoneSize, screentest.VietnameseOptions(1), func() *screentest.Fake {
-			f := fakeWithTasks()
-			f.Attachments = tasks.Attachments{
-				SendPending: true,
-				Files: []desk.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: desk.UploadDone},
-					{ID: "b", Name: "Ảnh hiện trường.jpg", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: desk.UploadSending}},
-			}
-			return f
-		}, setupThatOpensActionForm("late", reportProgressAction)},
-		"tasks-given": {upright, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
-			openAssignedTab(s)
-			s.TopView().(*tasksPage).assigned.query.GroupBy = tasks.ByUnit
-			s.Redraw()
-		}},
-		"tasks-given-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, openAssignedTab},
+func expectTitle(w *apptest.Window, key string) {
+	w.T.Helper()
+	if got := w.Shell.TopView().Title(); got != i18n.T(key) {
+		w.T.Errorf("%q is open, want %q: %q", got, i18n.T(key), w.Texts())
 	}
 }
 
-// The user assigns a task with two taps and one typed sentence. The form reads the assignee and the due date from that
-// sentence.
-func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
-	f := fakeWithTasks()
-	f.MayAssign = true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
-	openTaskList(s)
-	s.Tap(i18n.T("task.give"))
-	s.TypeText("Sở Tài chính báo cáo phương án trước ngày 15/12")
-	s.Tap(i18n.T("task.give_now"))
-
-	if len(f.AssignedDrafts) != 1 ||
-		f.AssignedDrafts[0].Assignee != "ha" ||
-		f.AssignedDrafts[0].DueDate != "2026-12-15" ||
-		f.AssignedDrafts[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
-		t.Fatalf("%+v", f.AssignedDrafts)
-	}
-
-	if len(s.Views()) != 2 || len(f.TextsByName) != 0 {
-		t.Error("the form or its draft remains after assigning")
-	}
-
-	s.Tap(i18n.T("task.give"))
-	s.TypeText("Chuẩn bị hội nghị")
-	s.Tap(i18n.T("task.give_now"))
-	if len(f.AssignedDrafts) != 1 {
-		t.Error("a task was assigned without an assignee")
-	}
-
-	s.Tap(screentest.SamplePeople()[2].Name)
-	s.TypeText(", Sở Tài chính phối hợp") // a manual choice is kept
-	f.CommandErr = device.NewError("not_allowed")
-	s.Tap(i18n.T("task.give_now"))
-	if len(f.TextsByName) == 0 || len(s.Views()) != 3 {
-		t.Error("the input is lost after a refusal")
-	}
-
-	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize) // simulate a restart
-	openTaskList(s)
-	s.Tap(i18n.T("task.give"))
-	if got := s.TopView().(*assignTaskForm).Field.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
-		t.Errorf("text after a restart = %q", got)
+func expectFieldText(w *apptest.Window, want string) {
+	w.T.Helper()
+	if got := textField(w).Text(); got != want {
+		w.T.Errorf("the field has %q, want %q", got, want)
 	}
 }
 
-// When a meeting conclusion suggests a task, the task form is already filled in. One more tap assigns the task on
-// behalf of the chair.
-func TestAssignTaskFromConclusion(t *testing.T) {
-	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
-	f.MayAssign = true
-	f.SuggestedDrafts = []tasks.TaskDraft{
-		{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"},
-	}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	screentest.ScreensOf[*minutesscreen.Area](s).OpenConclusion("m", "i2")
-	s.Tap(f.SuggestedDrafts[0].Description)
-	s.Tap(i18n.T("task.give_now"))
-	if len(f.AssignedDrafts) != 1 || !reflect.DeepEqual(f.AssignedDrafts[0], f.SuggestedDrafts[0]) {
-		t.Errorf("%+v", f.AssignedDrafts)
-	}
+func TestAssigneeAcceptsAsksAndHandsIn(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addTasks(r)
+		w := r.Open(user)
+		w.OpenPlace(shell.PlaceTasks)
+		w.Tap(newTask)
 
-	f.MayAssign = false
-	s.Update()
-	if s.ShowsText(i18n.T("task.from_conclusion")) {
-		t.Error("a delegate is offered to assign tasks")
-	}
-}
+		r.Disconnect()
+		press(w, "task.do.accept")
+		w.ExpectText(i18n.T("state.unsent"))
+		r.Reconnect()
+		w.ExpectNoText(i18n.T("state.unsent"))
+		if got := stored(r, "new").State; got != task.Accepted {
+			r.T.Errorf("the state is %q", got)
+		}
 
-// typeComment focuses the comment field of the open task form and types text into it. The field needs the focus because
-// tablets do not focus it automatically.
-func typeComment(s *screentest.Harness, text string) {
-	s.Window.Canvas().Focus(s.TopView().(*taskForm).Field.Focusable())
-	s.TypeText(text)
-}
+		w.TapInMenu(i18n.T("task.do.ask"))
+		press(w, "common.send")
+		w.ExpectText(i18n.T("desk.needed"))
+		write(w, "Có gồm trụ sở cấp xã không?")
+		press(w, "common.send")
+		if got := stored(r, "new").Question.Text; got != "Có gồm trụ sở cấp xã không?" {
+			r.T.Errorf("the question is %q", got)
+		}
 
-// The test covers every step of a task, as the assignee and as the assigner.
-func TestTaskLifecycle(t *testing.T) {
-	f := fakeWithTasks()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	f.RecordedCommands = nil
-	s.Tap(i18n.T("place.tasks"))
-	s.Tap(taskTitle(f.TaskBoard.AssignedToUser[0].Task))
-	s.Tap(i18n.T("task.do.accept"))
-	s.ExpectCommands("saw task new", task.Accept{Ref: task.Ref{Task: "new"}})
-	s.Tap(i18n.T("task.do.ask"))
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands() // a question needs text
-	typeComment(s, "Có gồm trụ sở cấp xã không?")
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands(task.Ask{
-		Ref:     task.Ref{Task: "new"},
-		Message: task.Message{Step: devicetest.NewID, Text: "Có gồm trụ sở cấp xã không?"},
+		w.Go(route.Task{ID: "late"})
+		w.TapInMenu(i18n.T("task.do.more_time"))
+		write(w, "Chờ số liệu")
+		press(w, "common.send")
+		w.ExpectText(i18n.T("task.choose_day"))
+		w.Choose(i18n.T("task.due_label"), "30")
+		press(w, "common.send")
+		if got := stored(r, "late").Extension; got.Due != "2026-11-30" || got.Text != "Chờ số liệu" {
+			r.T.Errorf("the request is %+v", got)
+		}
+
+		press(w, "task.do.hand_in", "common.send")
+		if got := stored(r, "late").State; got != task.Submitted {
+			r.T.Errorf("the state is %q", got)
+		}
+
+		r.DoTask(apptest.Chair, task.Reassign{Ref: ref("late"), To: task.Party{Person: apptest.Member}})
+		w.ExpectText(i18n.T("task.gone"))
 	})
-	s.Pop()
-	areaUnderTest(s).OpenTask("late")
-	s.Tap(i18n.T("common.more_actions"))
-	s.Tap(i18n.T("task.do.more_time"))
-	typeComment(s, "Chờ số liệu")
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands() // the due date must change
-	s.TopView().(*taskForm).dueDate = "2026-12-01"
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("due of late: 2026-12-01, Chờ số liệu")
-	s.Tap(i18n.T("task.do.hand_in"))
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("hand in late: , 0 files")
-	s.Pop()
-	areaUnderTest(s).OpenTask("judge")
-	s.Tap(i18n.T("task.return"))
-	typeComment(s, "Thiếu phụ lục")
-	s.Tap(i18n.T("common.send"))
-	s.Tap(i18n.T("task.confirm"))
-	s.ExpectCommands(task.Return{Ref: task.Ref{Task: "judge"}, Result: "h1", Text: "Thiếu phụ lục"}, "confirm h1 of judge")
-	areaUnderTest(s).OpenTask("asks")
-	s.Tap(i18n.T("task.grant"))
-	s.ExpectCommands("due of asks: 2026-12-04, ")
-	s.Tap(i18n.T("task.decline"))
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands(task.Decline{Ref: task.Ref{Task: "asks"}, Request: "w1"})
-	f.TaskBoard.AssignedByUser = nil
-	s.Update()
-	if !s.ShowsText(i18n.T("task.gone")) {
-		t.Error("a task that is no longer visible is still shown")
-	}
 }
 
-// A task action with attachments is sent automatically when the uploads finish. Its draft stays on the device until
-// then.
-func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
-	f := fakeWithTasks()
-	o := screentest.VietnameseOptions(1)
-	o.PickFiles = func(_ bool, chosen func([]desk.File)) { chosen([]desk.File{{Name: "Báo cáo.docx"}}) }
-	s := screentest.New(t, f, o, screentest.TabletSize)
-	areaUnderTest(s).OpenTask("late")
-	s.Tap(i18n.T("task.do.report"))
-	typeComment(s, "Đã làm việc")
-	s.Tap(i18n.T("task.add_file"))
-	s.Tap(i18n.T("common.send"))
-	if !s.ShowsText(i18n.T("task.waits_for_files")) || len(f.TextsByName) == 0 || len(f.RecordedCommands) > 0 {
-		t.Fatalf("commands: %q, drafts: %q", f.RecordedCommands, f.TextsByName)
-	}
+func TestAssignerReturnsConfirmsGrantsAndDeclines(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, "judge")
+		w.ExpectText(i18n.T("task.judge", "Lê Thu Hà"), "Tờ trình 131.pdf")
+		press(w, "task.return")
+		write(w, "Thiếu phụ lục")
+		press(w, "common.send")
+		if step, ok := stored(r, "judge").LastReturn(); !ok || step.Text != "Thiếu phụ lục" {
+			r.T.Errorf("the last return is %+v", step)
+		}
 
-	typeComment(s, " mới") // typing again cancels the automatic send
-	if f.SendAfterUploads != nil || s.ShowsText(i18n.T("task.waits_for_files")) {
-		t.Error("editing does not cancel the automatic send")
-	}
+		second := task.Message{Step: "second", Text: "Đã bổ sung"}
+		r.DoTask(apptest.Reporter, task.Submit{Ref: ref("judge"), Message: second, Last: "result"})
+		press(w, "task.confirm")
+		if got := stored(r, "judge").State; got != task.Confirmed {
+			r.T.Errorf("the state is %q", got)
+		}
 
-	s.Tap(i18n.T("common.send"))
-	s.Pop()
-	s.Tap(i18n.T("task.do.report")) // to see how far the upload is
-	f.Attachments.Files[0].Stage = desk.UploadDone
-	f.SendAfterUploads(make([]task.File, 1))
-	s.RunQueuedWork()
-	s.ExpectCommands(task.Report{
-		Ref:     task.Ref{Task: "late"},
-		Message: task.Message{Step: devicetest.NewID, Text: "Đã làm việc mới", Files: make([]task.File, 1)},
+		w.Go(route.Task{ID: "asks"})
+		w.ExpectText("Còn 12 xã chưa gửi số liệu.")
+		press(w, "task.grant")
+		r.DoTask(apptest.Reporter, task.SetDue{Ref: ref("asks"), Step: "again", Due: "2026-12-11", Text: "Còn 2 xã."})
+		press(w, "task.decline", "common.send")
+		if got := stored(r, "asks"); got.Due != "2026-12-04" || !got.Extension.IsZero() {
+			r.T.Errorf("the task is due on %s, with the request %+v", got.Due, got.Extension)
+		}
 	})
-	if _, on := s.TopView().(*taskPage); !on || len(f.TextsByName) != 0 {
-		t.Error("the form or its draft remains after sending")
-	}
 }
 
-// A task update produces one toast and one system notification. While a ballot is open, the user is not notified yet.
-func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
-	f := fakeWithTasks()
-	o := screentest.VietnameseOptions(1)
-	reported := []string(nil)
-	o.ShowSystemNotification = func(_, text string) { reported = append(reported, text) }
-	s := screentest.New(t, f, o, screentest.TabletSize)
-	f.Alerts.ChangedTasks = f.TaskBoard.AssignedToUser[:1]
-	s.Update()
-	s.Update()
-
-	want := i18n.T("task.arrived", taskTitle(f.TaskBoard.AssignedToUser[0].Task))
-	if len(reported) != 1 || reported[0] != want || !s.ShowsText(want) {
-		t.Errorf("notifications: %q", reported)
-	}
-
-	f.Alerts.Reminders = make([]tasks.Reminder, 3)
-	s.Update()
-	if len(reported) != 2 || reported[1] != i18n.N("task.morning", 3) {
-		t.Errorf("notifications after the morning reminder: %q", reported)
-	}
+// openWaitingReport sends a report whose file the server has not received yet.
+func openWaitingReport(w *apptest.Window) {
+	press(w, "task.do.report")
+	write(w, "Đã làm việc")
+	w.Desktop.Choose(apptest.File{Name: "Báo cáo tiến độ khu đô thị.pdf", Data: servertest.PDF("Báo cáo", 2)})
+	press(w, "task.add_file", "common.send")
 }
 
-// Assigned tasks can be found by text, status and unit.
-func TestTaskBoardFilters(t *testing.T) {
-	s := screentest.New(t, fakeWithTasks(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Push(newTasksPage(areaUnderTest(s)))
-	s.Tap(i18n.T("task.given"))
-	v := s.TopView().(*tasksPage).assigned
-	v.searchField.SetText("ngân sách")
-	v.updateQuery(func(a *tasks.AssignedTaskQuery) {
-		a.GroupBy = tasks.ByUnit
-		a.Status = tasks.FilterLate
+func TestReportIsSentAfterItsUploadsFinish(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, "late")
+		r.Stall()
+		openWaitingReport(w)
+		w.ExpectText(i18n.T("task.waits_for_files"))
+
+		write(w, " mới") // typing cancels the automatic sending
+		w.ExpectNoText(i18n.T("task.waits_for_files"))
+
+		press(w, "common.send")
+		w.Back()
+		press(w, "task.do.report") // to see how far the upload is
+		expectFieldText(w, "Đã làm việc mới")
+
+		r.Reconnect()
+		expectTitle(w, "task.title")
+		if got := lastStep(r, "late"); got.Text != "Đã làm việc mới" || len(got.Files) != 1 {
+			r.T.Errorf("the last step is %+v", got)
+		}
+
+		press(w, "task.do.report")
+		expectFieldText(w, "")
 	})
-
-	want := tasks.AssignedTaskQuery{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"}
-	if s.Fake.Query != want || !s.ShowsText("Sở Tài chính") {
-		t.Errorf("query = %+v", s.Fake.Query)
-	}
-}
-
-func TestTaskScreenshots(t *testing.T) { assertScreenshots(t, taskScreenCases()) }
-
-func assertScreenshots(t *testing.T, screens map[string]taskScreenCase) {
-	for name, c := range screens {
-		t.Run(name, func(t *testing.T) {
-			s := screentest.New(t, c.fake(), c.options, c.size)
-			c.setup(s)
-			s.AssertScreenshot(name)
-			uitest.AssertAccessible(t, s.Window.Canvas())
-		})
-	}
-}
-
-func TestTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskScreenCases()) }
-
-func assertNotClipped(t *testing.T, screens map[string]taskScreenCase) {
-	for name, c := range screens {
-		screentest.AssertNotClipped(t, []screentest.Case{{name, c.fake, c.options, c.size, c.setup}})
-	}
 }
 
 func TestDueDateCannotBeInThePast(t *testing.T) {
-	f := fakeWithTasks()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	setupThatOpensActionForm("late", changeDueDateAction)(s)
-	form := s.TopView().(*taskForm)
-	today := f.TaskMonthCalendar(time.Time{}).TodayDate
-	before := form.dueDate
-	s.Choose(i18n.T("task.due_label"), "1")
-	if form.dueDate != before {
-		t.Errorf("picked %s on %s", form.dueDate, today)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, "theirs")
+		w.TapInMenu(i18n.T("task.do.set_due"))
+		w.Choose(i18n.T("task.due_label"), i18n.T("task.no_due"))
+		w.ExpectText(i18n.T("task.no_due"))
 
-	s.Choose(i18n.T("task.due_label"), "30")
-	if form.dueDate != today[:8]+"30" {
-		t.Errorf("picked %s on %s", form.dueDate, today)
-	}
+		w.Choose(i18n.T("task.due_label"), "1")
+		w.ExpectText(i18n.T("task.no_due"))
 
-	s.Choose(i18n.T("task.due_label"), i18n.T("task.no_due"))
-	if form.dueDate != "" {
-		t.Errorf("the due date %s stays", form.dueDate)
-	}
+		w.Choose(i18n.T("task.due_label"), "30")
+		press(w, "common.send")
+		if got := stored(r, "theirs").Due; got != "2026-11-30" {
+			r.T.Errorf("the task is due on %s", got)
+		}
+	})
+}
+
+func TestAssignerEditsTheDescriptionAndTheHelpers(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, "theirs")
+		w.TapInMenu(i18n.T("task.do.amend"))
+		expectFieldText(w, theirTask)
+		w.Fill(i18n.T("task.what"), "Lập danh mục dự án")
+
+		w.Tap(i18n.T("task.helpers"))
+		w.ExpectNoText("Lê Thu Hà") // the assignee
+		w.Tap("Phạm Văn Bình")
+		w.Tap("Đỗ Khắc Tường")
+		w.Act(func() { w.Canvas.OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape}) })
+
+		r.DoTask(user, task.Confirm{Ref: ref("theirs")}) // on another device
+		press(w, "common.save")
+		w.ExpectText(i18n.Refusal(string(meeting.BadState)))
+		expectFieldText(w, "Lập danh mục dự án")
+
+		r.DoTask(user, task.Return{Ref: ref("theirs"), Text: "Xác nhận nhầm"})
+		press(w, "common.save")
+		expectTitle(w, "task.title")
+		if got := stored(r, "theirs"); got.Description != "Lập danh mục dự án" || len(got.Helpers) != 1 || !got.IsHelper(apptest.Chair) {
+			r.T.Errorf("the task is %q, with the helpers %+v", got.Description, got.Helpers)
+		}
+
+		r.DoTask(user, task.Amend{Ref: ref("theirs"), Description: theirTask})
+		w.TapInMenu(i18n.T("task.do.amend"))
+		expectFieldText(w, theirTask) // and not the old draft
+	})
+}
+
+// The task's page names the reminder schedule, unless it is the usual one.
+func TestSelectReminderSchedule(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := start(r, "theirs")
+		for _, preset := range []struct {
+			key        string
+			daysBefore []int
+		}{
+			{"task.remind.often", []int{10, 5, 3, 2, 1, 0}},
+			{"task.remind.last", []int{0}},
+			{"task.remind.never", nil},
+		} {
+			w.TapInMenu(i18n.T("task.remind"))
+			press(w, preset.key)
+			w.ExpectText(i18n.T(preset.key))
+			if got := stored(r, "theirs").Rules; got == nil || !slices.Equal(got.Before, preset.daysBefore) {
+				r.T.Errorf("%s: %+v", preset.key, got)
+			}
+		}
+
+		w.TapInMenu(i18n.T("task.remind"))
+		press(w, "task.remind.usual")
+		w.ExpectNoText(i18n.T("task.remind.usual"), i18n.T("task.remind.never"))
+		if got := stored(r, "theirs").Rules; got != nil {
+			r.T.Errorf("the rules stay: %+v", got)
+		}
+	})
+}
+
+func TestSecretaryTakesOverTheTaskOfARemovedAssigner(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishWithoutDocuments()
+		onBehalf := assign("left", user, "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", "2026-12-04")
+		onBehalf.Assigner = task.Party{Person: apptest.Chair}
+		r.DoTask(apptest.Secretary, onBehalf)
+		apptest.Fetch(r, apptest.Secretary, protocol.RemovePerson.At(apptest.Chair))
+
+		w := r.Open(apptest.Secretary)
+		w.OpenPlace(shell.PlaceTasks)
+		w.ExpectText(i18n.T("task.no_giver"))
+
+		w.Tap(onBehalf.Description)
+		w.ExpectText(i18n.T("task.giverless", "Đỗ Khắc Tường"))
+		w.CheckLayouts("task-left", func() { w.Go(route.Task{ID: "left"}) })
+
+		press(w, "task.do.take_over")
+		w.ExpectNoText(i18n.T("task.giverless", "Đỗ Khắc Tường"))
+		if got := stored(r, "left").Assigner.Person; got != apptest.Secretary {
+			r.T.Errorf("the assigner is %s", got)
+		}
+	})
 }
