@@ -1,292 +1,326 @@
-package exportscreen
+package exportscreen_test
 
 import (
+	"bytes"
+	"encoding/json"
 	"io"
+	"net/http"
+	"path/filepath"
 	"reflect"
-	"strconv"
 	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/feature/meeting/exports"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/meeting/agendascreen"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
-var desktopSize = fyne.NewSize(1024, 768)
+var meetingPage = route.Meeting{ID: apptest.MeetingID}
 
-func withSaving(o shell.Options) shell.Options {
-	o.SaveStream = func(_ string, write func(io.WriteCloser, func(error)), done func(error)) { write(nil, done) }
-	return o
+func closeMeeting(r *apptest.Room) {
+	r.OpenSitting()
+	r.Do(apptest.Chair, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: "Thống nhất dự toán."}, meeting.Close{})
 }
 
-func member() *screentest.Fake {
-	f := screentest.SignedInFake()
-	f.MeetingView.IsSecretary = false
-	f.MeetingView.Me.Roles = nil
-	return f
+func showDossier(w *apptest.Window) {
+	w.Go(meetingPage)
+	w.Act(func() { w.Shell.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabDossier) })
 }
 
-func secretary(phase meeting.Phase) func() *screentest.Fake {
-	return func() *screentest.Fake {
-		f := screentest.SignedInFake()
-		f.MeetingView.IsSecretary = true
-		f.MeetingView.Phase = phase
-		f.MeetingView.Items[0].Restricted = true
-		f.MeetingView.Items[0].CanReadDocuments = true
-		return f
+func openDossier(r *apptest.Room) *apptest.Window {
+	w := r.Open(apptest.Secretary, apptest.Mouse, apptest.Size(1366, 768))
+	showDossier(w)
+	return w
+}
+
+// recordRequests returns the place of the latest request for an export, which the server still answers.
+func recordRequests(r *apptest.Room) *protocol.ExportRequest {
+	latest := new(protocol.ExportRequest)
+	r.Intercept(protocol.CreateExport, func(w http.ResponseWriter, request *http.Request) {
+		body, _ := io.ReadAll(request.Body) // the server refuses an incomplete body
+		*latest = protocol.ExportRequest{}
+		_ = json.Unmarshal(body, latest)
+
+		request.Body = io.NopCloser(bytes.NewReader(body))
+		r.Handler().ServeHTTP(w, request)
+	})
+	return latest
+}
+
+// slowDownExports makes every export stay at 42 %, as on a slow server.
+func slowDownExports(r *apptest.Room) {
+	r.Intercept(protocol.DownloadExport, func(_ http.ResponseWriter, request *http.Request) { <-request.Context().Done() })
+	r.Intercept(protocol.GetExportStatus, func(w http.ResponseWriter, request *http.Request) {
+		apptest.Reply(http.StatusOK, protocol.ExportStatus{
+			ID:      request.PathValue("export"),
+			Name:    "tai-lieu-hop-phien-hop-thuong-ky_2026-11-23.pdf",
+			State:   protocol.ExportRunning,
+			Percent: 42,
+			Bytes:   18_400_000,
+		})(w, request)
+	})
+}
+
+// breakDownloads makes the connection of every download fail.
+func breakDownloads(r *apptest.Room) {
+	r.Intercept(protocol.DownloadExport, func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
+}
+
+func expectSaved(w *apptest.Window, extension string) {
+	w.T.Helper()
+	if saved := w.Desktop.TakeSaved(); len(saved) != 1 || filepath.Ext(saved[0].Name) != extension || len(saved[0].Data) == 0 {
+		w.T.Errorf("saved %.60q, want one %s file; the window shows %q", saved, extension, w.Texts())
 	}
 }
 
-// openWith opens the page, and then shows an export.
-func openWith(meetingID string, status protocol.ExportStatus) func(*screentest.Harness) {
-	return func(s *screentest.Harness) {
-		screentest.ScreensOf[*Area](s).Open(meetingID)
-		s.Fake.Export = exports.View{ExportStatus: status, CanCancel: true}
-		s.Update()
+func expectField(w *apptest.Window, labelKey, want string) {
+	w.T.Helper()
+	if got := w.Field(i18n.T(labelKey)).Text(); got != want {
+		w.T.Errorf("%s is %q, want %q", labelKey, got, want)
 	}
 }
 
-// openTabWith is like openWith for the secretary's tab.
-func openTabWith(status protocol.ExportStatus) func(*screentest.Harness) {
-	return func(s *screentest.Harness) {
-		s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
-		screentest.ScreensOf[*agendascreen.Area](s).NewDesk = screentest.NewEmptyDesk
-		s.OpenAgenda("m")
-		s.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabDossier)
-		s.Fake.Export = exports.View{ExportStatus: status, CanCancel: true}
-		s.Update()
-		s.RunQueuedWork()
-	}
+func fillCodes(w *apptest.Window) {
+	w.Fill(i18n.T("export.office"), "H26.12")
+	w.Fill(i18n.T("export.number"), "07.VP")
 }
 
-// withDueMinutes returns a closed meeting whose minutes are not issued.
-func withDueMinutes() *screentest.Fake {
-	f := secretary(meeting.Closed)()
-	f.MeetingView.PhaseTranslationKey = "meetings.closed"
-	f.Official.User = "van"
-	f.Official.State = meeting.State{
-		Phase:    meeting.Closed,
-		Sittings: make([]meeting.Sitting, 1),
-		People:   map[meeting.PersonID]meeting.Participant{"van": {Roles: []meeting.Role{meeting.Secretary}}},
-	}
+func TestMemberSavesAPackWithNotesAndCancelsAnother(t *testing.T) {
+	uitest.RequireDesktop(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		request := recordRequests(r)
+		w := r.Open(apptest.Member)
+		w.Go(meetingPage)
+		w.TapInMenu(i18n.T("export.title"))
+		w.ExpectNoText(i18n.T("export.forms"), i18n.T("export.archive"), i18n.T("export.restricted"))
 
-	return f
-}
+		w.Tap(i18n.T("export.notes"))
+		w.Tap(i18n.T("export.save_pack"))
+		expectSaved(w, ".pdf")
+		want := protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: apptest.MeetingID, Notes: true}
+		if !reflect.DeepEqual(*request, want) {
+			r.T.Errorf("got %+v, want %+v", *request, want)
+		}
 
-var running = protocol.ExportStatus{
-	ID:      "e",
-	Name:    "tai-lieu-hop-phien-hop-thuong-ky_2026-11-23.pdf",
-	State:   protocol.ExportRunning,
-	Percent: 42,
-	Bytes:   18_400_000,
-}
+		slowDownExports(r)
+		w.Tap(i18n.T("export.save_pack"))
+		w.ExpectText("42%")
+		w.Resize(320, 568)
+		for _, problem := range uitest.LayoutProblems(w.Canvas) {
+			r.T.Error(problem)
+		}
 
-func TestScreens(t *testing.T) {
-	done := protocol.ExportStatus{
-		ID:    "e",
-		Name:  "SIP_H26.12.2026.07.VP.zip",
-		State: protocol.ExportDone,
-		Bytes: 5_200_000,
-		Warnings: []protocol.ExportWarning{
-			{Code: protocol.WarningNotPDFA, What: "Báo cáo"},
-			{Code: protocol.WarningNotPDFA, What: "Tờ trình"},
-		},
-	}
-
-	failed := protocol.ExportStatus{
-		ID:      "e",
-		Name:    "du-lieu_2026-11-23.zip",
-		State:   protocol.ExportFailed,
-		Percent: 60,
-		Code:    "device_disk_full",
-	}
-
-	normal := screentest.VietnameseOptions(1)
-	phone := fyne.NewSize(360, 740)
-	cases := []screentest.Case{
-		{Name: "export-secretary", Fake: secretary(meeting.Published), Options: normal, Size: desktopSize, Setup: openTabWith(running)},
-		{
-			Name:    "export-archive",
-			Fake:    withDueMinutes,
-			Options: screentest.DeskOptions(),
-			Size:    screentest.DeskSize,
-			Setup:   openTabWith(done),
-		},
-		{
-			Name:    "export-archive-form",
-			Fake:    withDueMinutes,
-			Options: screentest.DeskOptions(),
-			Size:    screentest.DeskSize,
-			Setup:   openArchiveForm,
-		},
-		{Name: "export-phone", Fake: member, Options: normal, Size: phone, Setup: openWith("m", running)},
-		{
-			Name:    "export-large-text",
-			Fake:    member,
-			Options: screentest.VietnameseOptions(2),
-			Size:    desktopSize,
-			Setup:   openWith("m", running),
-		},
-		{Name: "export-all-dark", Fake: member, Options: screentest.EnglishOptions(theme.Dark), Size: phone, Setup: openWith("", failed)},
-	}
-
-	screentest.AssertScreenshots(t, cases)
-	screentest.AssertNotClipped(t, cases)
-}
-
-func TestMemberSavesAPackWithNotesAndCancels(t *testing.T) {
-	s := screentest.New(t, member(), withSaving(screentest.VietnameseOptions(1)), desktopSize)
-	s.OpenAgenda("m")
-	s.TapInMenu(i18n.T("export.title"))
-	if s.ShowsText(i18n.T("export.forms")) || s.ShowsText(i18n.T("export.archive")) {
-		t.Error("a member is offered the secretary's exports")
-	}
-
-	s.Fake.RecordedCommands = nil
-	s.TapIcon(i18n.T("export.notes"))
-	s.Tap(i18n.T("export.save_pack"))
-	s.RunQueuedWork()
-	got := s.Fake.LastExportRequest
-
-	want := protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: "m", Notes: true}
-	if !reflect.DeepEqual(got, want) {
-		t.Errorf("got %+v, want %+v", got, want)
-	}
-
-	s.Fake.Export = exports.View{ExportStatus: running, CanCancel: true}
-	s.Update()
-	s.TapIcon(i18n.T("common.cancel"))
-	s.ExpectCommands("save export pack", "cancel export")
+		w.Tap(i18n.T("common.cancel"))
+		w.ExpectNoText("42%")
+		if saved := w.Desktop.TakeSaved(); len(saved) > 0 {
+			r.T.Errorf("the cancelled export has left %s", saved[0].Name)
+		}
+	})
 }
 
 func TestBrowserDownloadsEverythingFromTheAccountMenu(t *testing.T) {
-	got := ""
-	options := withSaving(screentest.VietnameseOptions(1))
-	options.DownloadURL = func(name, url string) { got = name + " from " + url }
-	s := screentest.New(t, member(), options, desktopSize)
-	s.Tap("Hòa") // the account menu
-	s.Tap(i18n.T("export.all"))
-	s.Tap(i18n.T("export.save_zip"))
-	s.RunQueuedWork()
-	if got != "data from /e" || s.Fake.LastExportRequest.Meeting != "" {
-		t.Errorf("got %q for %+v", got, s.Fake.LastExportRequest)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		request := recordRequests(r)
+		var names, urls []string
+		w := r.Open(apptest.Member, func(s *apptest.Setup) {
+			s.DownloadURL = func(name, url string) {
+				names = append(names, name)
+				urls = append(urls, url)
+			}
+		})
+
+		w.Tap("Bình") // the account menu
+		w.Tap(i18n.T("export.all"))
+		w.Tap(i18n.T("export.save_zip"))
+		if !reflect.DeepEqual(*request, protocol.ExportRequest{Kind: protocol.ExportData}) {
+			r.T.Errorf("got %+v", *request)
+		}
+		if len(urls) != 1 || !strings.HasPrefix(urls[0], r.URL+"/v1/exports/") || filepath.Ext(names[0]) != ".zip" {
+			r.T.Errorf("the browser downloads %q from %q", names, urls)
+		}
+	})
 }
 
 func TestOfficeExportRequestsTheWholeOffice(t *testing.T) {
-	s := screentest.New(t, member(), withSaving(screentest.VietnameseOptions(1)), desktopSize)
-	screentest.ScreensOf[*Area](s).OpenOffice()
-	s.Tap(i18n.T("export.save_zip"))
-	s.RunQueuedWork()
-	if !reflect.DeepEqual(s.Fake.LastExportRequest, protocol.ExportRequest{Kind: protocol.ExportOffice}) {
-		t.Errorf("got %+v", s.Fake.LastExportRequest)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		request := recordRequests(r)
+		w := r.Open(apptest.Secretary)
+		w.Go(route.OfficeExport{})
+		w.Tap(i18n.T("export.save_zip"))
+		expectSaved(w, ".zip")
+		if !reflect.DeepEqual(*request, protocol.ExportRequest{Kind: protocol.ExportOffice}) {
+			r.T.Errorf("got %+v", *request)
+		}
+	})
 }
 
 func TestNextStepArchivesOnceAndAgainAfterAnotherIssue(t *testing.T) {
-	f := secretary(meeting.Closed)()
-	f.LastExportRequest.Dossier = protocol.Dossier{Office: "H26.12", Number: "06.VP", Retention: 4}
-	s := screentest.New(t, f, withSaving(screentest.DeskOptions()), screentest.DeskSize)
-	openTabWith(protocol.ExportStatus{})(s)
-	next := i18n.T("desk.next_step", i18n.T("export.step_archive"))
-	s.Tap(next)
-	s.RunQueuedWork()
-	s.Tap(i18n.T("export.save_archive"))
-	if f.LastExportRequest.Kind != "" {
-		t.Fatal("the number of the last dossier was used again")
-	}
+	uitest.RequireDesktop(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		r.Official(official.Minutes).IssueOnPaper()
+		r.Official(official.Notice).IssueOnPaper()
+		request := recordRequests(r)
 
-	number := screentest.FindAll[*input.TextField](s)[1]
-	number.SetText("07/VP")
-	s.Tap(i18n.T("export.save_archive"))
-	if f.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.bad_code", protocol.MaxDossierCode)) {
-		t.Fatal("an invalid number is accepted, or no error is shown")
-	}
+		w := r.Open(apptest.Secretary, apptest.Mouse, apptest.Size(1366, 768))
+		dossier := protocol.Dossier{Office: "H26.12", Number: "06.VP", Retention: 4}
+		earlier := protocol.ExportRequest{Kind: protocol.ExportArchive, Dossier: dossier}
+		w.Act(func() { w.Controller.Exports.CreateExport(earlier, func(protocol.ExportStatus, error) {}) }) // the device remembers it
+		w.Go(meetingPage)
 
-	number.SetText(" 07.VP ")
-	s.Tap(i18n.T("export.save_archive"))
-	if want := (protocol.Dossier{Office: "H26.12", Number: "07.VP", Retention: 4}); f.LastExportRequest.Dossier != want {
-		t.Errorf("got %+v", f.LastExportRequest)
-	}
+		next := i18n.T("desk.next_step", i18n.T("export.step_archive"))
+		w.Tap(next)
+		expectField(w, "export.number", "")
 
-	for i, isOutdated := range []bool{false, true} {
-		f.Archive = protocol.ArchiveStatus{At: screentest.SampleMeetingTime, Number: "07.VP", Outdated: isOutdated}
-		f.Export.ID = strconv.Itoa(i)
-		f.Export.State = protocol.ExportDone
-		s.Update()
-		s.RunQueuedWork()
-		if s.ShowsText(next) != isOutdated {
-			t.Errorf("outdated %t: the button is offered: %t", isOutdated, !isOutdated)
+		w.Fill(i18n.T("export.number"), "07/VP")
+		w.Tap(i18n.T("export.save_archive"))
+		w.ExpectText(i18n.T("export.bad_code", protocol.MaxDossierCode))
+
+		w.Fill(i18n.T("export.number"), " 07.VP ")
+		w.Tap(i18n.T("export.save_archive"))
+		expectSaved(w, ".zip")
+		if want := (protocol.Dossier{Office: "H26.12", Number: "07.VP", Retention: 4}); request.Dossier != want {
+			r.T.Errorf("got %+v, want %+v", request.Dossier, want)
 		}
-	}
+		w.ExpectText(i18n.T("export.archived", "07.VP", "Trần Thu Vân", display.FormatDateTime(r.Now())))
+		w.ExpectText(strings.Split(i18n.T("export.warning.not_pdfa", "|"), "|")...)
+		w.ExpectNoText(next)
+
+		r.Official(official.AttendanceList).IssueOnPaper()
+		w.ExpectText(next, i18n.T("export.archive_outdated", "07.VP"))
+	})
 }
 
 func TestArchiveFormNamesTheMissingDocuments(t *testing.T) {
-	s := screentest.New(t, withDueMinutes(), withSaving(screentest.DeskOptions()), screentest.DeskSize)
-	openTabWith(protocol.ExportStatus{})(s)
-	if s.ShowsText(i18n.T("desk.next_step", i18n.T("export.step_archive"))) {
-		t.Error("archiving is the next step before the minutes are issued")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		r.Official(official.Notice).IssueOnPaper()
+		w := openDossier(r)
+		w.ExpectNoText(i18n.T("desk.next_step", i18n.T("export.step_archive")))
+		w.ExpectSnapshot("export-archive")
 
-	s.Tap(i18n.T("export.step_archive"))
-	s.RunQueuedWork()
-	if !s.ShowsText(i18n.T("export.lacks", i18n.T("official.kind.minutes"))) {
-		t.Error("the form does not name the minutes")
-	}
+		w.Tap(i18n.T("export.step_archive"))
+		w.ExpectText(i18n.T("export.lacks", i18n.T("official.kind.minutes")))
+	})
 }
 
-func openArchiveForm(s *screentest.Harness) {
-	s.Fake.LastExportRequest.Dossier.Office = "H26.12"
-	s.Fake.Archive.Number = "07.VP"
-	s.Fake.ArchiveContents = protocol.ArchiveContents{
-		Warnings: []protocol.ExportWarning{{Code: protocol.WarningNoTimestamp, What: "Kết luận"}},
-		Documents: []protocol.DossierDocument{
-			{Hash: strings.Repeat("a", 64), Title: "Tờ trình về dự toán", Number: "12/TTr-STC", Date: "2026-11-02", Issuer: "SỞ TÀI CHÍNH"},
-		},
-	}
+func TestArchiveFormWarnsOfWhatThePackageWouldLack(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		lacksTimestamp := protocol.ExportWarning{Code: protocol.WarningNoTimestamp, What: "Kết luận"} // depends on a timestamp server
+		r.Intercept(protocol.GetArchiveContents, apptest.Reply(http.StatusOK, protocol.ArchiveContents{
+			Warnings: []protocol.ExportWarning{lacksTimestamp},
+		}))
 
-	s.Options = withSaving(s.Options)
-	openTabWith(protocol.ExportStatus{})(s)
-	s.Tap(i18n.T("export.step_archive"))
-	s.RunQueuedWork()
+		w := openDossier(r)
+		w.Tap(i18n.T("export.step_archive"))
+		w.ExpectText(i18n.T("export.expect.no_timestamp", "Kết luận"))
+	})
 }
 
 func TestArchiveFormSendsTheFactsAsCorrected(t *testing.T) { // [X11]
-	s := screentest.New(t, withDueMinutes(), screentest.DeskOptions(), screentest.DeskSize)
-	openArchiveForm(s)
-	date := screentest.FindAll[*input.TextField](s)[3]
-	date.SetText("31/02/2026")
-	s.Tap(i18n.T("export.save_archive"))
-	if s.Fake.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.expect.no_timestamp", "Kết luận")) {
-		t.Fatal("an impossible date is accepted, or the warning is missing")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		w := openDossier(r)
+		w.Tap(i18n.T("export.step_archive"))
+		fillCodes(w)
+		w.Fill(i18n.T("export.document_number"), "12/TTr-STC")
+		w.Fill(i18n.T("export.document_issuer"), "SỞ TÀI CHÍNH")
+		w.Fill(i18n.T("export.document_date"), "31/02/2026")
+		w.Tap(i18n.T("export.save_archive"))
+		w.ExpectText(i18n.T("desk.date_bad"))
 
-	date.SetText("3/11/1998")
-	s.Tap(i18n.T("export.save_archive"))
+		w.Fill(i18n.T("export.document_date"), "3/11/1998")
+		w.Tap(i18n.T("export.save_archive"))
+		expectSaved(w, ".zip")
 
-	got := s.Fake.LastExportRequest.Documents
-	if len(got) != 1 || got[0].Number+" "+got[0].Date+" "+got[0].Issuer != "12/TTr-STC 1998-11-03 SỞ TÀI CHÍNH" {
-		t.Errorf("got %+v", got)
-	}
+		got := apptest.Fetch(r, apptest.Secretary, protocol.GetArchiveContents.At(apptest.MeetingID)).Documents[0]
+		if got.Number+" "+got.Date+" "+got.Issuer != "12/TTr-STC 1998-11-03 SỞ TÀI CHÍNH" {
+			r.T.Errorf("got %+v", got)
+		}
+
+		w = openDossier(r)
+		w.Tap(i18n.T("export.step_archive"))
+		expectField(w, "export.number", "07.VP")
+		expectField(w, "export.document_number", "12/TTr-STC")
+		expectField(w, "export.document_date", "03/11/1998")
+		expectField(w, "export.document_issuer", "SỞ TÀI CHÍNH")
+	})
 }
 
 func TestArchiveFormKeepsItsInputAfterAnUnfinishedExport(t *testing.T) {
-	s := screentest.New(t, withDueMinutes(), screentest.DeskOptions(), screentest.DeskSize)
-	openArchiveForm(s)
-	screentest.FindAll[*input.TextField](s)[2].SetText("99/BC-VP")
-	s.Tap(i18n.T("export.save_archive"))
-	s.RunQueuedWork()
-	s.Tap(i18n.T("export.step_archive"))
-	s.RunQueuedWork()
-	if got := screentest.FindAll[*input.TextField](s)[2].Text(); got != "99/BC-VP" {
-		t.Errorf("got %q", got)
+	uitest.RequireDesktop(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		breakDownloads(r)
+		w := openDossier(r)
+		w.Tap(i18n.T("export.step_archive"))
+		fillCodes(w)
+		w.Fill(i18n.T("export.document_number"), "99/BC-VP")
+		w.Tap(i18n.T("export.save_archive"))
+		w.ExpectText(i18n.Refusal("export_interrupted"))
+
+		w.Tap(i18n.T("export.step_archive"))
+		expectField(w, "export.document_number", "99/BC-VP")
+	})
+}
+
+func TestLayoutOfAFailedExport(t *testing.T) {
+	uitest.RequireDesktop(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		breakDownloads(r)
+		w := r.Open(apptest.Member, apptest.Phone, apptest.English, apptest.Dark)
+		fail := func() {
+			w.Go(route.Exports{})
+			w.Tap(i18n.T("export.save_zip"))
+			w.Act(w.Shell.HideToast)
+		}
+
+		fail()
+		w.ExpectSnapshot("export-all-dark")
+		w.CheckLayouts("export-all", fail)
+	})
+}
+
+// These run in a browser, where an export goes on while CheckLayouts cuts the connection.
+func TestLayoutsOfARunningExport(t *testing.T) {
+	for name, c := range map[string]struct {
+		person meeting.PersonID
+		open   func(*apptest.Window)
+	}{
+		"export-member":    {apptest.Member, func(w *apptest.Window) { w.Go(route.Exports{Meeting: apptest.MeetingID}) }},
+		"export-secretary": {apptest.Secretary, showDossier},
+	} {
+		t.Run(name, func(t *testing.T) {
+			apptest.Run(t, func(r *apptest.Room) {
+				r.PublishMeeting()
+				slowDownExports(r)
+				w := r.Open(c.person, func(s *apptest.Setup) { s.DownloadURL = func(string, string) {} })
+				c.open(w)
+				w.Tap(i18n.T("export.save_pack"))
+				w.ExpectText("42%")
+				w.CheckLayouts(name, func() { c.open(w) })
+			})
+		})
 	}
+}
+
+func TestArchiveLayouts(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		w := r.Open(apptest.Secretary)
+		w.CheckLayouts("export-archive", func() { showDossier(w) })
+		w.CheckLayouts("export-archive-form", func() {
+			showDossier(w)
+			w.Tap(i18n.T("export.step_archive"))
+		})
+	})
 }
