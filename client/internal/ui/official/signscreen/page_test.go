@@ -1,307 +1,444 @@
-package signscreen
+package signscreen_test
 
 import (
-	"bytes"
-	"io"
+	"crypto/x509"
+	"encoding/json"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"strings"
+	"sync/atomic"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+	"github.com/gorilla/websocket"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/official/signing"
+	"phonghop/client/internal/platform/signkey"
+	"phonghop/client/internal/platform/signservice"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/test/signtest"
 )
 
-var (
-	expiry           = time.Date(2029, 6, 15, 12, 0, 0, 0, time.UTC)
-	chairCertificate = signing.Certificate{
-		Fingerprint: "hung",
-		Subject:     "Nguyễn Văn Hùng",
-		Issuer:      "CA phục vụ các cơ quan Nhà nước",
-		NotAfter:    expiry,
+const chairName = "Đỗ Khắc Tường"
+
+var minutesRef = meeting.OfficialRef{Type: official.Minutes}
+
+// approveMinutes holds the sample meeting, in which the Secretary gives the commands, and approves its minutes.
+func approveMinutes(r *apptest.Room, commands ...meeting.Command) {
+	r.OpenSitting()
+	r.Do(apptest.Secretary, commands...)
+	r.Do(apptest.Chair, meeting.Close{})
+	r.Official(official.Minutes).Submit()
+	r.Official(official.Minutes).Approve()
+}
+
+func target(r *apptest.Room, role official.SignerRole) protocol.SigningTarget {
+	return protocol.SigningTarget{Version: 1, Hash: r.Official(official.Minutes).Latest().LatestFile().Hash, Role: role}
+}
+
+// boundIdentity returns a new identity that is confirmed as the person's or, without a person, as the committee's seal.
+func boundIdentity(r *apptest.Room, name string, person meeting.PersonID) signtest.Identity {
+	id := signtest.New(name, signtest.ECDSA())
+	r.BindCertificate(id.Certificate, person)
+	return id
+}
+
+// signElsewhere signs the minutes without the screens.
+func signElsewhere(r *apptest.Room, person meeting.PersonID, role official.SignerRole) {
+	id := boundIdentity(r, r.Roster().People[person].Name, person)
+	begin := protocol.BeginSigning{SigningTarget: target(r, role), Certificates: id.Chain()}
+	progress := apptest.Fetch(r, person, protocol.StartSigning.With(begin, apptest.MeetingID, string(official.Minutes)))
+
+	signed := protocol.SignedDigest{Digest: progress.Digest, Signature: id.Sign(progress.Digest)}
+	apptest.Fetch(r, person, protocol.ContinueSigning.With(signed, apptest.MeetingID, string(official.Minutes), progress.ID))
+}
+
+func prepareSealing(r *apptest.Room, commands ...meeting.Command) {
+	approveMinutes(r, commands...)
+	signElsewhere(r, apptest.Chair, official.ChairSigner)
+	signElsewhere(r, r.Official(official.Minutes).Latest().Signers.Secretary.Person, official.SecretarySigner)
+	r.Official(official.Minutes).Number(0)
+}
+
+// remember makes a choice the one with which the user last signed on this device.
+func remember(w *apptest.Window, role official.SignerRole, choice signing.Choice) {
+	data, err := json.Marshal(choice)
+	w.Must(err)
+	view := w.Controller.Device.SessionView()
+	w.Must(w.Controller.Device.DeviceCache().SaveRecord("signing "+view.RoomID+" "+string(view.Me.ID)+" "+string(role), data))
+}
+
+// tokenChoice returns the choice of an identity whose token is plugged in.
+func tokenChoice(t *testing.T, id signtest.Identity) signing.Choice {
+	t.Helper()
+	for _, c := range signkey.ListTokenCertificates() {
+		if c.Fingerprint == roster.FingerprintOf(id.Certificate.Raw) {
+			return signing.Choice{Method: signing.Token, Certificate: c, Image: signtest.SignatureImage()}
+		}
 	}
-	officeCertificate = signing.Certificate{
-		Fingerprint: "office",
-		Subject:     "Ủy ban nhân dân xã Tân Minh",
-		Issuer:      "CA phục vụ các cơ quan Nhà nước",
-		NotAfter:    expiry,
-	}
-	desktopSize = fyne.NewSize(1024, 768)
-)
 
-func desktop(remembered signing.Choice, plugged ...signing.Certificate) func() *screentest.Fake {
-	return func() *screentest.Fake {
-		f := screentest.SignedInFake()
-		f.AvailableSigningMethods = []signing.Method{signing.Token, signing.KeyFile, signing.SignService}
-		f.RememberedChoice = remembered
-		f.TokenCertificates = plugged
-		f.Official.User = "hung"
-		f.Official.Roster.People = map[roster.PersonID]roster.Person{"hung": {Name: chairCertificate.Subject}}
-		return f
-	}
+	t.Fatal("the token is not found")
+	return signing.Choice{}
 }
 
-func browser() *screentest.Fake {
-	f := screentest.SignedInFake()
-	f.AvailableSigningMethods = []signing.Method{signing.SignService}
-	return f
+func keyFileChoice(t *testing.T, id signtest.Identity) signing.Choice {
+	return signing.Choice{Method: signing.KeyFile, FilePath: id.WritePKCS12(t)}
 }
 
-var chairChoice = signing.Choice{Method: signing.Token, Certificate: chairCertificate, Image: signtest.SignatureImage()}
-
-func openAs(role official.SignerRole) func(*screentest.Harness) {
-	return func(s *screentest.Harness) {
-		screentest.ScreensOf[*Area](s).Open(
-			signing.Document{SigningTarget: protocol.SigningTarget{Version: 1, Hash: "abc", Role: role}},
-			"Biên bản",
-			nil,
-		)
-		s.RunQueuedWork()
-	}
+// openSignPage opens the minutes, and from there the page for the role.
+func openSignPage(w *apptest.Window, role official.SignerRole) {
+	w.Go(route.ListedOfficialDocument{Meeting: apptest.MeetingID, Ref: minutesRef, Page: 1})
+	doc := signing.Document{MeetingID: apptest.MeetingID, Ref: minutesRef, SigningTarget: target(w.Room, role)}
+	w.Go(route.Signature{Document: doc, Title: "Biên bản"})
 }
 
-func start(t *testing.T, fake func() *screentest.Fake) *screentest.Harness {
-	s := screentest.New(t, fake(), screentest.VietnameseOptions(1), desktopSize)
-	openAs(official.ChairSigner)(s)
-	s.Fake.RecordedCommands = nil
-	return s
+// openAsChair shows the Chair the page with an earlier choice.
+func openAsChair(r *apptest.Room, last signing.Choice) *apptest.Window {
+	w := r.Open(apptest.Chair, apptest.Size(1024, 768))
+	remember(w, official.ChairSigner, last)
+	openSignPage(w, official.ChairSigner)
+	return w
 }
 
-func enterSecret(s *screentest.Harness, secret string) {
-	s.TypeText(secret)
-	s.Window.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+func enterSecret(w *apptest.Window, secret string) {
+	w.Type(secret)
+	w.PressKey(fyne.KeyReturn)
 }
 
-func finish(s *screentest.Harness, err error) {
-	s.Fake.FinishSigning(err)
-	s.RunQueuedWork()
+func isOpen(w *apptest.Window) bool {
+	title := w.Shell.TopView().Title()
+	return title == i18n.T("sign.title") || title == i18n.T("sign.seal_title")
 }
 
-func isOpen(s *screentest.Harness) bool {
-	_, open := s.TopView().(*signPage)
-	return open
-}
-
-func TestReturningSignerOnlyTypesThePIN(t *testing.T) {
-	s := start(t, desktop(chairChoice, officeCertificate, chairCertificate))
-	enterSecret(s, "1234")
-	s.Tap(i18n.T("sign.busy"))
-	s.ExpectCommands(`sign abc as chair with token hung, secret "1234", image true`)
-	finish(s, nil)
-	if isOpen(s) {
-		t.Error("the page is still open")
+func expectSigned(w *apptest.Window, role official.SignerRole) {
+	w.T.Helper()
+	if signed := w.Official(official.Minutes).Latest().HasSignature(role); !signed || isOpen(w) {
+		w.T.Errorf("signed: %t; the window shows %q", signed, w.Texts())
 	}
 }
 
-func TestFailuresAreExplainedAndClearThePIN(t *testing.T) {
-	s := start(t, desktop(chairChoice, chairCertificate))
-	for _, code := range []string{
-		signing.CodeWrongPIN, signing.CodeLastPINTry, signing.CodePINLocked, signing.CodeNoToken,
-		signing.CodeTokenRemoved, signing.CodeTokenFailed,
-		signing.CodeWrongPassword, signing.CodeBadKeyFile, signing.CodeSignServiceMissing,
-		protocol.CodeCertificateExpired, protocol.CodeSigningOutdated,
-	} {
-		enterSecret(s, "1234")
-		s.ExpectCommands(`sign abc as chair with token hung, secret "1234", image true`)
-		finish(s, device.NewError(code))
-		if !isOpen(s) || !i18n.HasTranslation("refusal."+code) || !s.ShowsText(i18n.Refusal(code)) {
+func expectFailure(w *apptest.Window, code string) {
+	w.T.Helper()
+	w.ExpectText(i18n.Refusal(code))
+	for _, field := range apptest.FindAll[*input.TextField](w) {
+		if field.Text() != "" {
+			w.T.Errorf("%s: the secret stays in its field", code)
+		}
+	}
+}
+
+// selectedCertificate returns the subject of the selected certificate, or "".
+func selectedCertificate(w *apptest.Window) string {
+	for _, card := range apptest.FindAll[*widget.Card](w) {
+		if card.Data().Selected {
+			return card.Data().Title
+		}
+	}
+	return ""
+}
+
+func TestReturningSignerOnlyTypesThePINAndLearnsWhyItFails(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		approveMinutes(r)
+		own := boundIdentity(r, chairName, apptest.Chair)
+		token := signtest.NewToken(r.T, own)
+		w := openAsChair(r, tokenChoice(r.T, own))
+		w.ExpectSnapshot("sign-token")
+
+		w.Canvas.Focus(w.Field(i18n.T("sign.pin")).Focusable()) // the snapshot has removed the focus
+		enterSecret(w, "")
+		w.ExpectText(i18n.T("sign.enter_pin"))
+
+		enterSecret(w, "1234")
+		expectFailure(w, signing.CodeWrongPIN)
+
+		r.Must(token.Unplug())
+		enterSecret(w, signtest.PIN)
+		expectFailure(w, signing.CodeNoToken)
+
+		r.Must(token.PlugIn())
+		w.Back()
+		openSignPage(w, official.ChairSigner)
+		r.Stall()
+		enterSecret(w, signtest.PIN)
+		if w.Button(i18n.T("sign.busy")).Enabled() {
+			r.T.Error("the signer can start a second signature")
+		}
+
+		r.Reconnect()
+		expectSigned(w, official.ChairSigner)
+	})
+}
+
+func TestKeyFileFailuresAreExplainedAndClearThePassword(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		approveMinutes(r)
+		valid := keyFileChoice(r.T, boundIdentity(r, chairName, apptest.Chair))
+		w := openAsChair(r, valid)
+		enterSecret(w, "wrong")
+		expectFailure(w, signing.CodeWrongPassword)
+
+		signElsewhere(r, apptest.Secretary, official.SecretarySigner)
+		enterSecret(w, signtest.Password)
+		expectFailure(w, protocol.CodeSigningOutdated)
+
+		w = openAsChair(r, keyFileChoice(r.T, signtest.NewExpired(chairName, signtest.ECDSA())))
+		enterSecret(w, signtest.Password)
+		expectFailure(w, protocol.CodeCertificateExpired)
+
+		w = openAsChair(r, signing.Choice{Method: signing.KeyFile, FilePath: signtest.WriteFile(r.T, "key.p12", []byte("no key"))})
+		enterSecret(w, signtest.Password)
+		expectFailure(w, signing.CodeBadKeyFile)
+	})
+}
+
+// A test token cannot fail in these ways.
+func TestOtherTokenFailuresHaveAnExplanation(t *testing.T) {
+	for _, code := range []string{signing.CodeLastPINTry, signing.CodePINLocked, signing.CodeTokenRemoved, signing.CodeTokenFailed} {
+		if !i18n.HasTranslation("refusal." + code) {
 			t.Errorf("%s is not explained", code)
 		}
 	}
-
-	enterSecret(s, "")
-	s.ExpectCommands()
 }
 
 func TestOnlyAnUnambiguousCertificateIsSelected(t *testing.T) {
-	namesake := signing.Certificate{Fingerprint: "namesake", Subject: "NGUYEN VAN HUNG", NotAfter: expiry}
-	expired := signing.Certificate{Fingerprint: "expired", Subject: chairCertificate.Subject, NotAfter: expiry.AddDate(-10, 0, 0)}
-	signsWithOwn := []any{`sign abc as chair with token hung, secret "1", image false`}
-	for name, c := range map[string]struct {
-		fake func() *screentest.Fake
-		want []any
-	}{
-		"one token":           {desktop(signing.Choice{}, chairCertificate), signsWithOwn},
-		"two tokens":          {desktop(signing.Choice{}, officeCertificate, chairCertificate), signsWithOwn},
-		"renewed certificate": {desktop(signing.Choice{}, expired, chairCertificate), signsWithOwn},
-		"two with the name":   {desktop(signing.Choice{}, chairCertificate, namesake), nil},
-		"none with the name":  {desktop(signing.Choice{}, officeCertificate), nil},
-		"only another's token": {
-			desktop(chairChoice, officeCertificate),
-			[]any{`sign abc as chair with token hung, secret "1", image true`},
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := start(t, c.fake)
-			enterSecret(s, "1")
-			s.ExpectCommands(c.want...)
-		})
-	}
-}
-
-func TestFirstSignatureWithKeyFileAndImage(t *testing.T) {
-	s := start(t, desktop(signing.Choice{Method: signing.KeyFile}))
-	screentest.ScreensOf[*Area](s).PickKeyFile = func(onChosen func(string)) { onChosen("/keys/hung.p12") }
-	s.Options.PickFiles = func(_ bool, onChosen func([]desk.File)) {
-		onChosen([]desk.File{{Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(chairChoice.Image)), nil }}})
-	}
-	s.Tap(i18n.T("sign.choose_file"))
-	s.Tap(i18n.T("sign.choose_image"))
-	s.RunQueuedWork()
-	enterSecret(s, "mật khẩu")
-	s.ExpectCommands(`sign abc as chair with file /keys/hung.p12, secret "mật khẩu", image true`)
-}
-
-func TestSignServiceShowsItsMessageAndStopsWhenThePageCloses(t *testing.T) {
-	s := start(t, browser)
-	s.Tap(i18n.T("sign.sign"))
-	finish(s, &session.Error{Code: signing.CodeSignServiceFailed, Detail: "Người dùng hủy"})
-	if !s.ShowsText("Người dùng hủy") {
-		t.Error("the program's message is not shown")
-	}
-
-	s.Fake.RecordedCommands = nil
-	s.Tap(i18n.T("sign.sign"))
-	s.Pop()
-	s.ExpectCommands(`sign abc as chair with service , secret "", image false`, "stop signing")
-}
-
-func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
-
-func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screenCases()) }
-
-func screenCases() []screentest.Case {
-	wrongPIN := func(s *screentest.Harness) {
-		openAs(official.Seal)(s)
-		enterSecret(s, "1")
-		finish(s, device.NewError(signing.CodeWrongPIN))
-	}
-
-	sealChoice := signing.Choice{Method: signing.Token, Certificate: officeCertificate, Image: signtest.SignatureImage()}
-	largeText := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Scale: 2}}
-	return []screentest.Case{
-		{"sign-token", desktop(chairChoice, chairCertificate), screentest.VietnameseOptions(1), desktopSize, openAs(official.ChairSigner)},
-		{"bindings-phone", withBindings, screentest.VietnameseOptions(1), screentest.PhoneSize, openBindings},
-		{"sign-no-token", desktop(signing.Choice{}), screentest.VietnameseOptions(1), desktopSize, openAs(official.SecretarySigner)},
-		{
-			"seal-wrong-pin-en",
-			desktop(sealChoice, chairCertificate, officeCertificate),
-			screentest.EnglishOptions(theme.Dark),
-			desktopSize,
-			wrongPIN,
-		},
-		{
-			"sign-file-200",
-			desktop(signing.Choice{Method: signing.KeyFile, FilePath: "/keys/hung.p12"}),
-			largeText,
-			desktopSize,
-			openAs(official.ChairSigner),
-		},
-		{"sign-service-phone", browser, screentest.VietnameseOptions(1), screentest.PhoneSize, openAs(official.ChairSigner)},
-	}
-}
-
-func withBindings() *screentest.Fake {
-	f := desktop(chairChoice, chairCertificate)()
-	f.Bindings.Bindings = []protocol.Binding{
-		{
-			Certificate: roster.Certificate{Fingerprint: "5e01", Subject: "Nguyễn Văn Hưng", Person: "hung", Day: "2026-11-02"},
-			HolderName:  "Nguyễn Văn Hùng",
-			ByName:      "Nguyễn Văn Hùng",
-			Proposed:    true,
-			Own:         true,
-		},
-		{
-			Certificate: roster.Certificate{Fingerprint: "a7c2", Subject: "UBND xã", Unit: "committee", Day: "2026-07-01"},
-			HolderName:  "UBND xã Tân Minh",
-			ByName:      "Trần Thu Vân",
-		},
-	}
-
-	return f
-}
-
-func openBindings(s *screentest.Harness) {
-	screentest.ScreensOf[*Area](s).OpenBindings()
-	s.RunQueuedWork()
-}
-
-func TestFirstSignatureAsksForTheBindingAndSignsAgain(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		const signs = `sign abc as chair with token hung, secret "1", image true`
-		s := start(t, withBindings)
-		enterSecret(s, "1")
-		finish(s, device.NewError(protocol.CodeCertificateUnbound))
-		s.ExpectCommands(signs)
-		if !s.DialogShowsText(i18n.T("bindings.name_differs")) {
-			t.Error("no warning that Hưng is not Hùng")
-		}
-		if s.ShowsText(i18n.T("refusal.certificate_unbound")) {
-			t.Error("a normal first signature shows an error")
+	apptest.Run(t, func(r *apptest.Room) {
+		approveMinutes(r)
+		identity := signtest.New(chairName, signtest.ECDSA())
+		own := signtest.NewToken(r.T, identity)
+		ownChoice := tokenChoice(r.T, identity)
+		office := own.NewAnother(r.T, signtest.New("Ủy ban nhân dân thành phố Hải Lam", signtest.ECDSA()))
+		namesake := own.NewAnother(r.T, signtest.New("DO KHAC TUONG", signtest.ECDSA()))
+		expired := own.NewAnother(r.T, signtest.NewExpired("ĐỖ KHẮC TƯỜNG", signtest.ECDSA()))
+		for _, token := range []signtest.Token{own, office, namesake, expired} {
+			r.Must(token.Unplug())
 		}
 
-		time.Sleep(2 * widget.DoubleTapGuardDelay)
-		s.TapDialogButton(i18n.T("bindings.confirm"))
-		s.RunQueuedWork()
-		s.ExpectCommands("PUT /v1/signing-certificates {Fingerprint:5e01 Subject:Nguyễn Văn Hưng Person:hung}", signs)
+		w := r.Open(apptest.Chair)
+		for name, c := range map[string]struct {
+			last    signing.Choice
+			plugged []signtest.Token
+			want    string
+		}{
+			"no token":             {},
+			"one token":            {plugged: []signtest.Token{own}, want: chairName},
+			"two tokens":           {plugged: []signtest.Token{office, own}, want: chairName},
+			"renewed certificate":  {plugged: []signtest.Token{expired, own}, want: chairName},
+			"two with the name":    {plugged: []signtest.Token{own, namesake}},
+			"none with the name":   {plugged: []signtest.Token{office}},
+			"only another's token": {last: ownChoice, plugged: []signtest.Token{office}, want: chairName},
+		} {
+			for _, token := range c.plugged {
+				r.Must(token.PlugIn())
+			}
+
+			remember(w, official.ChairSigner, c.last)
+			w.Restart()
+			openSignPage(w, official.ChairSigner)
+			if got := selectedCertificate(w); got != c.want || w.Button(i18n.T("sign.sign")).Enabled() != (c.want != "") {
+				r.T.Errorf("%s: %q is selected, want %q and an enabled button only then", name, got, c.want)
+			}
+			if len(c.plugged) == 0 {
+				w.ExpectText(i18n.T("sign.no_token"))
+			}
+
+			for _, token := range c.plugged {
+				r.Must(token.Unplug())
+			}
+		}
+	})
+}
+
+func TestFirstSignatureWithKeyFileAndImageAsksForTheBinding(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		approveMinutes(r)
+		id := signtest.New("Đỗ Khắc Tưởng", signtest.ECDSA()) // with another tone
+		key, err := os.ReadFile(id.WritePKCS12(r.T))
+		r.Must(err)
+
+		w := openAsChair(r, signing.Choice{})
+		w.Tap(i18n.T("sign.with_file"))
+		paths := w.Desktop.Choose(apptest.File{Name: "tuong.p12", Data: key})
+		w.Tap(i18n.T("sign.choose_file"))
+		w.Desktop.Choose(apptest.File{Name: "signature.png", Data: signtest.SignatureImage()})
+		w.Tap(i18n.T("sign.choose_image"))
+
+		enterSecret(w, signtest.Password)
+		w.ExpectText(i18n.T("bindings.name_differs"))
+		w.Tap(i18n.T("common.cancel"))
+		w.ExpectNoText(i18n.Refusal(protocol.CodeCertificateUnbound)) // a first signature is no error
+
+		w.Fill(i18n.T("sign.password"), signtest.Password)
+		w.Tap(i18n.T("sign.sign"))
+		w.Tap(i18n.T("bindings.confirm"))
+		expectSigned(w, official.ChairSigner)
+
+		if got := r.Roster().Certificates[roster.FingerprintOf(id.Certificate.Raw)]; got.Person != apptest.Chair {
+			r.T.Errorf("the binding is %+v", got)
+		}
+		if got := w.Controller.Signing.LastChoice(official.ChairSigner); got.FilePath != paths[0] || len(got.Image) == 0 {
+			r.T.Errorf("the device remembers the file %q and an image of %d bytes", got.FilePath, len(got.Image))
+		}
 	})
 }
 
 func TestCertificateThatSomebodyElseMustConfirmIsRefused(t *testing.T) {
-	s := start(t, desktop(chairChoice, chairCertificate))
-	enterSecret(s, "1")
-	finish(s, device.NewError(protocol.CodeCertificateUnbound))
-	if !s.ShowsText(i18n.T("refusal.certificate_unbound")) {
-		t.Error("the signer is not told who confirms the certificate")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		prepareSealing(r, meeting.SetParticipant{
+			Participant: meeting.Participant{Person: apptest.Member, Member: true, Roles: []meeting.Role{meeting.Secretary}},
+		})
+		w := r.Open(apptest.Member) // only a secretary of the room confirms a seal
+		remember(w, official.Seal, keyFileChoice(r.T, signtest.New("Ủy ban nhân dân thành phố Hải Lam", signtest.ECDSA())))
+		openSignPage(w, official.Seal)
+		enterSecret(w, signtest.Password)
+		w.ExpectText(i18n.Refusal(protocol.CodeCertificateUnbound))
+	})
 }
 
-func TestRevokeABinding(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		s := start(t, withBindings)
-		openBindings(s)
-		s.Tap(i18n.T("bindings.revoke"))
-		time.Sleep(2 * widget.DoubleTapGuardDelay)
-		s.TapDialogButton(i18n.T("bindings.revoke"))
-		s.ExpectCommands("PUT /v1/signing-certificates {Fingerprint:a7c2 Subject:UBND xã Unit:committee Revoked:true}")
+// signService stands in for VGCA SignService. It runs on the real network, so it must start outside apptest.Run.
+type signService struct {
+	client signservice.Client
+	// waiting and left get a value when the second request has arrived, and when its sender has closed the connection.
+	waiting, left chan struct{}
+}
+
+// newSignService starts a program whose user cancels the first request and ignores the second.
+func newSignService(t *testing.T) *signService {
+	s := &signService{waiting: make(chan struct{}, 1), left: make(chan struct{}, 1)}
+	var requests atomic.Int32
+	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
+		conn, err := (&websocket.Upgrader{}).Upgrade(w, request, nil)
+		if err != nil {
+			return
+		}
+		defer conn.Close()
+
+		_, _, _ = conn.ReadMessage() // the request
+		if requests.Add(1) == 1 {
+			_ = conn.WriteJSON(map[string]any{"Status": 14, "Message": "Người dùng hủy"})
+			return
+		}
+
+		s.waiting <- struct{}{}
+		_, _, _ = conn.ReadMessage() // until the connection ends
+		s.left <- struct{}{}
+	}))
+	t.Cleanup(server.Close)
+
+	s.client = signservice.Client{Origin: "wss" + strings.TrimPrefix(server.URL, "https"), RootCAs: x509.NewCertPool()}
+	s.client.RootCAs.AddCert(server.Certificate())
+	return s
+}
+
+func TestSignServiceShowsItsMessageAndStopsWhenThePageCloses(t *testing.T) {
+	program := newSignService(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		approveMinutes(r)
+		w := openAsChair(r, signing.Choice{Method: signing.SignService})
+		w.Controller.Signing.SignServiceClient.Origin = "wss://127.0.0.1:1"
+		w.Tap(i18n.T("sign.sign"))
+		expectFailure(w, signing.CodeSignServiceMissing)
+
+		w.Controller.Signing.SignServiceClient = program.client
+		w.Tap(i18n.T("sign.sign"))
+		w.ExpectText("Người dùng hủy")
+
+		// The test's clock stands still while the device waits on a real connection, so these steps cannot use Wait.
+		test.Tap(w.Button(i18n.T("sign.sign")))
+		<-program.waiting
+		w.Shell.GoBack()
+		<-program.left
 	})
 }
 
 func TestSigningOnPaperClosesThePage(t *testing.T) {
-	s := screentest.New(t, browser(), screentest.VietnameseOptions(1), desktopSize)
-	isOnPaper := false
-	screentest.ScreensOf[*Area](s).Open(signing.Document{}, "Biên bản", func() { isOnPaper = true })
-	s.Tap(i18n.T("issuing.sign_on_paper"))
-	if _, stays := s.TopView().(*signPage); stays || !isOnPaper {
-		t.Errorf("the page stays: %t; on paper: %t", stays, isOnPaper)
-	}
-}
+	apptest.Run(t, func(r *apptest.Room) {
+		approveMinutes(r)
+		w := r.Open(apptest.Secretary)
+		w.Go(route.ListedOfficialDocument{Meeting: apptest.MeetingID, Ref: minutesRef})
+		pages := w.PageCount()
 
-type councilSigning struct{ SigningService }
-
-func (councilSigning) IsOtherUnitsSeal(c signing.Certificate, _ signing.Document) bool {
-	return c.Fingerprint == officeCertificate.Fingerprint
+		w.Tap(i18n.T("desk.next_step", i18n.T("issuing.sign")))
+		w.Tap(i18n.T("issuing.sign_on_paper"))
+		w.Field(i18n.T("issuing.number_serial"))
+		if w.PageCount() != pages+1 {
+			r.T.Error("the page stays below the form for the number")
+		}
+	})
 }
 
 func TestAnotherUnitsSealImageIsNotReused(t *testing.T) {
-	last := signing.Choice{Method: signing.Token, Certificate: officeCertificate, Image: signtest.SignatureImage()}
-	council := signing.Certificate{Fingerprint: "council", Subject: "HĐND xã Tân Minh", NotAfter: expiry}
-	s := screentest.New(t, desktop(last, council)(), screentest.VietnameseOptions(1), desktopSize)
-	screentest.ScreensOf[*Area](s).Signing = councilSigning{s.Fake}
-	openAs(official.Seal)(s)
-	s.Fake.RecordedCommands = nil
-	enterSecret(s, "1")
-	s.ExpectCommands(`sign abc as seal with token council, secret "1", image false`)
+	apptest.Run(t, func(r *apptest.Room) {
+		prepareSealing(r)
+		council := signtest.New("Hội đồng nhân dân thành phố Hải Lam", signtest.ECDSA())
+		r.ChangeRoster(roster.SetCertificate{
+			Fingerprint: roster.FingerprintOf(council.Certificate.Raw),
+			Subject:     council.Certificate.Subject.CommonName,
+			Unit:        official.CouncilUnit,
+		})
+		token := signtest.NewToken(r.T, council)
+		token.NewAnother(r.T, boundIdentity(r, "Ủy ban nhân dân thành phố Hải Lam", ""))
+
+		w := r.Open(apptest.Secretary, apptest.Size(1024, 768), apptest.English, apptest.Dark)
+		remember(w, official.Seal, tokenChoice(r.T, council))
+		openSignPage(w, official.Seal)
+		w.ExpectText(i18n.T("sign.no_image"))
+
+		enterSecret(w, "1")
+		w.ExpectSnapshot("seal-wrong-pin-en")
+
+		w.Fill(i18n.T("sign.pin"), signtest.PIN)
+		w.Tap(i18n.T("sign.seal"))
+		expectSigned(w, official.Seal)
+	})
+}
+
+func TestRevokeABinding(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		seal := boundIdentity(r, "Ủy ban nhân dân thành phố Hải Lam", "")
+		w := r.Open(apptest.Secretary)
+		w.CheckLayouts("bindings", func() { w.Go(route.SigningKeys{}) })
+
+		w.Go(route.SigningKeys{})
+		w.Tap(i18n.T("bindings.revoke"))
+		w.Tap(i18n.T("bindings.revoke"))
+		w.ExpectText(i18n.T("bindings.revoked", "Trần Thu Vân", "23/11/2026"))
+		if !r.Roster().Certificates[roster.FingerprintOf(seal.Certificate.Raw)].Revoked {
+			r.T.Error("the binding is still in force")
+		}
+	})
+}
+
+func TestLayouts(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		approveMinutes(r)
+		own := boundIdentity(r, chairName, apptest.Chair)
+		signtest.NewToken(r.T, own)
+		w := r.Open(apptest.Chair)
+		open := func() { openSignPage(w, official.ChairSigner) }
+
+		remember(w, official.ChairSigner, tokenChoice(r.T, own))
+		w.CheckLayouts("sign-wrong-pin", func() {
+			open()
+			enterSecret(w, "1")
+		})
+
+		remember(w, official.ChairSigner, keyFileChoice(r.T, own))
+		w.CheckLayouts("sign-file", open)
+
+		remember(w, official.ChairSigner, signing.Choice{Method: signing.SignService})
+		w.CheckLayouts("sign-service", open)
+	})
 }
