@@ -1,128 +1,116 @@
-package officialscreen
+package officialscreen_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
-	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/sitting/minutes"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
 
-func fakeWithFactsToCorrect() *screentest.Fake {
-	f := fakeWithMinutesText()
-	at := func(day, hour, minute int) time.Time {
-		return time.Date(2026, 11, day, hour, minute, 30, 0, time.Local)
-	}
-
-	f.CorrectionsView = minutes.CorrectionsView{
-		Status: f.MeetingView.Status,
-		Sittings: []minutes.Sitting{
-			{Number: 1, Started: at(24, 22, 0), Ended: at(25, 0, 30)},
-			{Number: 2, Started: at(26, 8, 0), Ended: at(26, 11, 0)},
-		},
-		Attendees: []minutes.Attendee{
-			{
-				PersonRow: device.PersonRow{ID: "ngan", Name: "Lưu Thị Hoài Ngân", Position: "Phó Chủ tịch"},
-				Stay:      attendance.Stay{As: attendance.Present, Spans: []attendance.Span{{From: at(24, 22, 17)}}},
-			},
-			{
-				PersonRow:  device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"},
-				Stay:       attendance.Stay{As: attendance.Absent},
-				Excuse:     "Đi công tác",
-				Correction: minutes.Correction{ByName: "Trần Thu Vân", Reason: "Điểm danh nhầm", At: at(27, 8, 0)},
-			},
-		},
-		Notes: []minutes.SpokenNote{
-			{
-				NoteRow: minutes.NoteRow{
-					ID:         "n1",
-					Item:       "i1",
-					ItemNumber: "1",
-					At:         at(24, 22, 40),
-					Speaker:    "Lưu Thị Hoài Ngân",
-					Text:       "Đề nghị bổ sung số liệu",
-				},
-				SpeakerID: "ngan",
-			},
-		},
-	}
-
-	return f
+func openCorrections(w *apptest.Window) {
+	w.Go(minutesRoute)
+	choose(w, "correct.title")
 }
 
-func openCorrections(s *screentest.Harness) {
-	openReports(s)
-	choose(s, "correct.title")
+func openAttendanceForm(w *apptest.Window) {
+	openCorrections(w)
+	w.Tap("Lưu Thị Hoài Ngân")
 }
 
-func openAttendanceForm(s *screentest.Harness) {
-	openCorrections(s)
-	s.Tap("Lưu Thị Hoài Ngân")
+func openSpeakerForm(w *apptest.Window) {
+	openCorrections(w)
+	press(w, "correct.speakers")
+	w.Tap(spokenNote)
 }
 
-func chooseOption(s *screentest.Harness, index int) {
-	screentest.FindAll[*input.Choice](s)[0].Parts()[index].(fyne.Tappable).Tapped(nil)
-}
+// holdTwoSittings closes a meeting whose first sitting ends after midnight. The ViceChair arrives at 22:17:30 and votes, and the
+// Guest's attendance has been corrected.
+func holdTwoSittings(r *apptest.Room) {
+	r.AdvanceClock(14 * time.Hour)
+	r.PublishWithoutDocuments()
+	others := []meeting.PersonID{apptest.Chair, apptest.Reporter, apptest.Member, apptest.Secretary}
+	r.Do(apptest.Chair, meeting.OpenSitting{}, meeting.SetItemState{Item: apptest.BudgetItem, To: meeting.Running})
+	r.Do(apptest.Secretary, meeting.RecordPresence{People: others, As: attendance.Present})
 
-func openSpeakerForm(s *screentest.Harness) {
-	openCorrections(s)
-	chooseOption(s, 1)
-	s.Tap("Đề nghị bổ sung số liệu")
-}
+	r.Wait(17*time.Minute + 30*time.Second)
+	r.Do(apptest.ViceChair, meeting.RecordPresence{As: attendance.Present})
+	r.Do(apptest.Secretary, meeting.TakeNote{Item: apptest.BudgetItem, Note: "note", Text: spokenNote})
+	holdVote(r)
 
-func fillField(s *screentest.Harness, labelKey, text string) {
-	for _, f := range screentest.FindAll[*input.TextField](s) {
-		if f.Label() == i18n.T(labelKey) {
-			f.SetText(text)
-		}
-	}
+	r.AdvanceClock(132*time.Minute + 30*time.Second)
+	r.Do(apptest.Chair, meeting.EndSitting{})
+	r.AdvanceClock(450 * time.Minute)
+	r.Do(apptest.Chair, meeting.OpenSitting{})
+	r.AdvanceClock(time.Hour)
+	r.Do(apptest.Chair, meeting.Close{})
+	r.Do(apptest.Secretary, meeting.CorrectAttendance{
+		Sitting: 1,
+		Person:  apptest.Guest,
+		As:      attendance.Absent,
+		Excuse:  "Đi công tác",
+		Reason:  "Điểm danh nhầm",
+	})
 }
 
 func TestCorrectAttendanceFromEditor(t *testing.T) {
-	f := fakeWithFactsToCorrect()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	openAttendanceForm(s)
-	f.RecordedCommands = nil
-	f.CommandErr = &meeting.Refusal{Code: meeting.PersonVoted}
-	chooseOption(s, 2)
-	fillField(s, "correct.excuse", "Ốm")
-	fillField(s, "correct.reason", "Nhầm")
-	s.Tap(i18n.T("correct.save"))
-	if !s.ShowsText(i18n.Refusal("person_voted")) {
-		t.Error("the refusal is not shown")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		holdTwoSittings(r)
+		w := r.Open(apptest.Secretary, wholeText)
+		openCorrections(w)
+		w.ExpectText("Đi công tác", i18n.T("correct.done_by", "Trần Thu Vân", "24/11/2026", "Điểm danh nhầm"))
 
-	f.CommandErr = nil
-	chooseOption(s, 0)
-	fillField(s, "correct.to", "0:10")
-	s.Tap(i18n.T("correct.save"))
-	span := attendance.Span{From: time.Date(2026, 11, 24, 22, 17, 30, 0, time.Local), To: time.Date(2026, 11, 25, 0, 10, 0, 0, time.Local)}
-	s.ExpectCommands(meeting.CorrectAttendance{Person: "ngan", Sitting: 1, As: attendance.Absent, Excuse: "Ốm", Reason: "Nhầm"},
-		meeting.CorrectAttendance{Person: "ngan", Sitting: 1, As: attendance.Present, Spans: []attendance.Span{span}, Reason: "Nhầm"})
+		w.Tap("Lưu Thị Hoài Ngân")
+		press(w, "attendance.absent")
+		w.Fill(i18n.T("correct.excuse"), "Ốm")
+		w.Fill(i18n.T("correct.reason"), "Nhầm")
+		press(w, "correct.save")
+		w.ExpectText(i18n.Refusal(string(meeting.PersonVoted)))
 
-	f.OfficialText = fakeWithMinutesText().OfficialText
-	f.OfficialText.Passages[3].Text = "Sau đính chính"
-	s.Pop()
-	s.RunQueuedWork()
-	if !s.ShowsText("Sau đính chính") {
-		t.Error("the editor did not fetch the corrected text")
-	}
+		press(w, "attendance.present")
+		w.Fill(i18n.T("correct.to"), "0:10")
+		press(w, "correct.save")
+
+		attendees := w.Controller.Minutes.Corrections(apptest.MeetingID, 1).Attendees
+		arrived := time.Date(2026, 11, 23, 22, 17, 30, 0, time.Local)
+		left := time.Date(2026, 11, 24, 0, 10, 0, 0, time.Local)
+		if got := attendees[1].Spans; len(got) != 1 || !got[0].From.Equal(arrived) || !got[0].To.Equal(left) {
+			r.T.Errorf("%s attended %v", attendees[1].Name, got)
+		}
+
+		w.Back()
+		w.ExpectText("về lúc 00 giờ 10")
+	})
 }
 
 func TestCorrectSpeakerFromEditor(t *testing.T) {
-	f := fakeWithFactsToCorrect()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	openSpeakerForm(s)
-	f.RecordedCommands = nil
-	fillField(s, "correct.reason", "Nhầm")
-	s.Choose(i18n.T("correct.speakers"), "Lê Quốc Bình")
-	s.Tap(i18n.T("correct.save"))
-	s.ExpectCommands(meeting.CorrectSpeaker{Item: "i1", Note: "n1", Speaker: "binh", Reason: "Nhầm"})
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		w := r.Open(apptest.Secretary)
+		openSpeakerForm(w)
+		w.Fill(i18n.T("correct.reason"), "Nhầm")
+		w.Choose(i18n.T("correct.speakers"), "Phạm Văn Bình")
+		press(w, "correct.save")
+
+		w.ExpectText(i18n.T("correct.done_by", "Trần Thu Vân", "23/11/2026", "Nhầm"))
+		if got := findPassage(r, spokenNote).Text; !strings.Contains(got, "Phạm Văn Bình") {
+			r.T.Errorf("the minutes say %q", got)
+		}
+	})
+}
+
+func TestCorrectionLayouts(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		holdTwoSittings(r)
+		w := r.Open(apptest.Secretary, apptest.Phone)
+		openAttendanceForm(w)
+		w.ExpectSnapshot("corrections-attendance-phone")
+
+		w.CheckLayouts("corrections", func() { openCorrections(w) })
+		w.CheckLayouts("corrections-attendance", func() { openAttendanceForm(w) })
+		w.CheckLayouts("corrections-speaker", func() { openSpeakerForm(w) })
+	})
 }

@@ -1,118 +1,113 @@
-package officialscreen
+package officialscreen_test
 
 import (
-	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/protocol"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
-func fakeWithRegister() *screentest.Fake {
-	f := fakeAfter(secretaryID, submitted, approved)()
-	f.MeetingsView.CanCreate = true
-	f.MeetingView.Now = screentest.SampleMeetingTime
+// otherClerk prepares meetings, but takes no part in the sample meeting.
+const otherClerk = "clerk"
 
-	entry := func(kind official.Kind, serial int, date, symbol string, state official.State, title string) protocol.RegisterEntry {
-		return protocol.RegisterEntry{
-			Kind:       kind,
-			Number:     official.Number{Serial: serial, Date: date},
-			Symbol:     symbol,
-			State:      state,
-			IssuerName: "Ủy ban nhân dân xã Tân Minh",
-			Meeting:    map[bool]string{true: "m"}[title != ""],
-			Title:      title,
+// fillRegister leaves the minutes with the numbers 4 (replaced) and 5, an approved notice with the number 12, and a submitted
+// attendance list.
+func fillRegister(r *apptest.Room) {
+	r.AddPerson(roster.Person{ID: otherClerk, Name: "Lý Thị Thùy Vân"}.WithRoles(roster.Secretary))
+	closeMeeting(r, submitted, approved)
+	minutes(r).Number(4)
+	scanned(r)
+	minutes(r).Issue()
+	r.Do(apptest.Secretary, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Sai số liệu thu."})
+	issuedOnPaper(r)
+
+	notice := r.Official(official.Notice)
+	notice.Submit()
+	notice.Approve()
+	notice.Number(12)
+	r.Official(official.AttendanceList).Submit()
+}
+
+func TestRegister(t *testing.T) {
+	uitest.RequireDesktop(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		fillRegister(r)
+
+		// The numbers and the user's own documents are joined. Those without a date come first.
+		w := r.Open(apptest.Secretary, onDesk)
+		w.OpenPlace(shell.PlaceDocuments)
+		w.ExpectSnapshot("official-register")
+
+		var numbers []string
+		for _, row := range apptest.FindAll[*table.Table](w)[0].Rows() {
+			numbers = append(numbers, row.Cells[0].Text)
 		}
-	}
+		if len(numbers) != 4 || numbers[0] != "" {
+			r.T.Errorf("rows: %q", numbers)
+		}
 
-	f.Official.Numbers = []protocol.RegisterEntry{
-		entry(official.Minutes, 41, "2025-12-20", "BB-UBND", official.Issued, "Phiên họp cuối năm"),
-		entry(official.Minutes, 4, "2026-09-25", "BB-UBND", official.Issued, ""),
-		entry(official.Minutes, 5, "2026-10-26", "BB-UBND", official.Replaced, "Phiên họp thường kỳ tháng 10"),
-		entry(official.Minutes, 6, "2026-10-28", "BB-UBND", official.Issued, "Phiên họp thường kỳ tháng 10"),
-		entry(official.Notice, 12, "2026-10-28", "TB-UBND", official.Cancelled, "Phiên họp thường kỳ tháng 10"),
-	}
+		// A document is found by its number, and opened.
+		w.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
+		w.Type("12/tb")
+		w.ExpectNoText("05/BB-UBND")
+		w.Tap(r.Official(official.Notice).Latest().NumberText())
+		expectSelected(w, i18n.T("official.kind.notice"))
 
-	return f
-}
+		// A secretary of other meetings gets only the numbers.
+		w = r.Open(otherClerk, onDesk)
+		r.Disconnect()
+		w.OpenPlace(shell.PlaceDocuments)
+		w.ExpectText(i18n.Refusal(session.CodeNetwork))
+		r.Reconnect()
+		press(w, "common.retry")
+		w.Tap("04/BB-UBND")
+		w.ExpectText(i18n.T("register.other_meeting"), i18n.T("register.not_yours"))
+		w.ExpectNoText(apptest.MeetingTitle)
 
-func openRegister(s *screentest.Harness) {
-	s.OpenPlace(shell.PlaceDocuments)
-	s.RunQueuedWork()
-}
-
-func TestDocumentIsFoundByItsNumberAndOpened(t *testing.T) {
-	s := screentest.New(t, fakeWithRegister(), screentest.DeskOptions(), screentest.DeskSize)
-	installDesk(s)
-	s.Fake.Official.Offline = true
-	openRegister(s)
-	expectText(s, i18n.Refusal(session.CodeNetwork))
-	s.Fake.Official.Offline = false
-	press(s, "common.retry")
-	s.Tap("04/BB-UBND")
-	expectText(s, "41/BB-UBND", i18n.T("register.other_meeting"), i18n.T("register.not_yours"))
-	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
-	s.TypeText("12/tb")
-	if s.ShowsText("06/BB-UBND") {
-		t.Error("the search does not narrow the register")
-	}
-
-	s.Tap("12/TB-UBND")
-	if s.TopViewTypeName() != "*agendascreen.Page" || lastTab.doc.ref.Type != official.Notice {
-		t.Errorf("the row opens %s with %v", s.TopViewTypeName(), lastTab.doc.ref)
-	}
-}
-
-func TestOnlyThoseWhoPrepareMeetingsHaveTheRegister(t *testing.T) {
-	f := fakeWithRegister()
-	f.MeetingsView.CanCreate = false
-	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
-	openRegister(s)
-	if s.ShowsText("06/BB-UBND") {
-		t.Error("a member is offered the register")
-	}
-}
-
-func TestRegisterJoinsTheNumbersWithTheUsersOwnDocuments(t *testing.T) {
-	f := fakeWithRegister()
-	f.Official.Numbers = append(f.Official.Numbers, protocol.RegisterEntry{
-		Kind:    official.Resolution,
-		State:   official.Submitted,
-		Meeting: "m",
-		Title:   "Chờ duyệt",
+		// A member gets only what was issued to them.
+		w = r.Open(apptest.Member, onDesk)
+		w.OpenPlace(shell.PlaceDocuments)
+		w.ExpectText("05/BB-UBND")
+		w.ExpectNoText("12/TB")
 	})
+}
 
-	row := func(id string, kind official.Kind) officialdocs.Row {
-		return officialdocs.Row{Target: officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Type: kind}}}
-	}
-	received := row("other", official.Minutes)
-	due := row("m", official.Notice)
-	received.Number = "04/BB-UBND"
-	received.Date = f.Official.Numbers[1].Day()
-	received.State = official.Issued
-	due.Step = official.StepSubmit
-	f.Official.Entries = []officialdocs.InboxEntry{
-		{Row: received, MeetingTitle: "Gửi tới tôi", IsExternal: true},
-		{Row: due, MeetingTitle: "Chưa trình"},
-	}
-	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
-	openRegister(s)
+func TestRegisterListsADocumentOfAnotherMeetingOnceForItsRecipient(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.AddPerson(roster.Person{ID: otherClerk, Name: "Lý Thị Thùy Vân"}.WithRoles(roster.Secretary))
+		closeMeeting(r)
+		notice := r.Official(official.Notice)
+		issuing := r.State().OfficialIssuing(notice.Ref, r.Roster(), org.DateOf(r.Now()))
+		issuing.Signer = otherClerk
+		issuing.Capacity = []org.CapacityLine{{Title: "Chánh Văn phòng"}}
+		notice.Configure(official.Settings{Issuing: issuing})
+		notice.IssueOnPaper()
 
-	var got []string
-	for _, r := range screentest.FindAll[*table.Table](s)[0].Rows() {
-		got = append(got, strings.TrimSpace(r.Cells[0].Text+" "+r.Cells[3].Text))
-	}
+		w := r.Open(otherClerk, onDesk)
+		w.OpenPlace(shell.PlaceDocuments)
+		rows := apptest.FindAll[*table.Table](w)[0].Rows()
+		if len(rows) != 1 || rows[0].Cells[0].Text != notice.Latest().NumberText() || rows[0].Cells[3].Text != apptest.MeetingTitle {
+			r.T.Errorf("rows: %+v", rows)
+		}
+	})
+}
 
-	if len(got) != 7 || got[0] != "Chờ duyệt" || got[1] != "Chưa trình" || got[5] != "04/BB-UBND Gửi tới tôi" {
-		t.Errorf("rows: %q", got)
-	}
+func TestRegisterLayouts(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		fillRegister(r)
+		for name, person := range map[string]meeting.PersonID{"official-register": apptest.Secretary, "official-issued": apptest.Member} {
+			w := r.Open(person)
+			w.CheckLayouts(name, func() { w.OpenPlace(shell.PlaceDocuments) })
+		}
+	})
 }

@@ -1,103 +1,71 @@
-package officialscreen
+package officialscreen_test
 
 import (
 	"slices"
 	"testing"
 
-	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/uitest/screentest"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/roster"
 )
 
 func TestSecretaryUploadsATextAndFillsItsBlanks(t *testing.T) {
-	s := startOnMinutes(t, fakeAfter(secretaryID))
-	o := &s.Fake.Official
-	o.Blanks = []string{"Tờ trình số …/TTr-UBND", "điện, nước …"}
-	press(s, "issuing.upload_text")
-	if got := o.Document("m", minutesRef).MainActions; got[0] != officialdocs.ActionFillBlanks {
-		t.Errorf("main actions %q, want the blanks first", got)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		settings := func() official.Settings { return r.State().OfficialDocument(minutesRef).Settings }
+		w := openMinutes(r, apptest.Secretary)
+		w.Desktop.Choose(pdfFile("Xét Tờ trình số …/TTr-UBND về giá điện, nước …… của thành phố", 1))
+		choose(w, "issuing.upload_text")
 
-	press(s, "issuing.fill_blanks")
-	for n, text := range []string{"15", "..."} {
-		screentest.FindAll[*input.TextField](s)[n].SetText(text)
-	}
+		w.Tap(nextStepLabel(i18n.T("issuing.fill_blanks")))
+		for n, text := range []string{"15", "..."} {
+			apptest.FindAll[*input.TextField](w)[n].SetText(text)
+		}
+		press(w, "common.save")
+		w.ExpectText(i18n.T("issuing.text_own", 1), i18n.T("issuing.fills", "15; "+official.KeepDots))
+		if got := settings(); got.Source.Hash == "" || !slices.Equal(got.Fills, []string{"15", official.KeepDots}) {
+			r.T.Errorf("settings %+v", got)
+		}
 
-	press(s, "common.save")
-	got := o.State.OfficialDocument(minutesRef).Settings
-	if got.Source.Hash == "" || !slices.Equal(got.Fills, []string{"15", official.KeepDots}) {
-		t.Errorf("settings %+v", got)
-	}
-
-	expectText(s, i18n.T("issuing.text_own", 3))
-	expectText(s, i18n.T("issuing.fills", "15; "+official.KeepDots))
-	press(s, "issuing.upload_text")
-	if got := o.State.OfficialDocument(minutesRef).Settings.Fills; len(got) > 0 {
-		t.Errorf("another file keeps the fills %q", got)
-	}
+		w.Desktop.Choose(pdfFile("Văn bản khác", 1))
+		choose(w, "issuing.upload_text")
+		if got := settings().Fills; len(got) > 0 {
+			r.T.Errorf("another file keeps the fills %q", got)
+		}
+	})
 }
 
 func TestAddedTextNeedsItsKind(t *testing.T) {
-	s := startOnMinutes(t, fakeAfter(secretaryID))
-	openReports(s)
-	press(s, "issuing.add")
-	s.Tap(i18n.T("issuing.add_file"))
-	screentest.FindAll[*input.TextField](s)[0].SetText("Giám sát năm 2027")
-	press(s, "common.save")
-	expectText(s, i18n.Refusal("official_no_kind"))
-	screentest.FindAll[*input.DropDown](s)[0].SetSelected(slices.Index(official.AddableKinds(), official.Plan))
-	press(s, "common.save")
-	if got := lastTab.doc.Title(); got != "Kế hoạch: Giám sát năm 2027" {
-		t.Errorf("the screen after saving is %q", got)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openMinutes(r, apptest.Secretary)
+		w.Desktop.Choose(pdfFile("Kế hoạch giám sát", 2))
+		press(w, "issuing.add", "issuing.add_file")
+		w.Fill(i18n.T("issuing.subject"), "Giám sát năm 2027")
+		press(w, "common.save")
+		w.ExpectText(i18n.Refusal("official_no_kind"))
+
+		w.Choose(i18n.T("issuing.kind"), i18n.T("official.kind.plan"))
+		press(w, "common.save")
+		expectSelected(w, "Kế hoạch: Giám sát năm 2027")
+	})
 }
 
-func TestOnlyASecretaryAddsATextToAConsultation(t *testing.T) {
-	for user, want := range map[meeting.PersonID]bool{secretaryID: true, chairID: false} {
-		s := startOnMinutes(t, fakeAfter(user, submitted))
-		cards := screensUnderTest(s).ConsultationSection("m").Draw()
-		if got := cards[len(cards)-1].(*widget.Card).Data().Title == i18n.T("issuing.add"); got != want {
-			t.Errorf("%s can add a text: %t", user, got)
+func TestSecretaryAddsConfiguresAndRemovesADocument(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openMinutes(r, apptest.Secretary)
+		press(w, "issuing.add", "issuing.add_statistics", "common.save")
+		press(w, "issuer.issuer", "common.save")
+
+		all := r.State().Official
+		if len(all) != 1 || all[0].Settings.Statistics.From != "2026-01-01" || all[0].Settings.Issuing.Symbol != "BC-UBND" {
+			r.T.Fatalf("documents: %+v", all)
 		}
-	}
-}
 
-func TestSignerOutsideTheMeetingSeesTheApprovalAndSigns(t *testing.T) {
-	const signer = "dinh"
-	f := fakeWithOfficialDocuments()
-	o := &f.Official
-	ref := meeting.OfficialRef{Type: official.Notice}
-	o.Roster.People = map[roster.PersonID]roster.Person{
-		signer: {ID: signer, Kind: roster.KindPerson, Name: "Cao Xuân Đĩnh"}, chairID: {ID: chairID, Name: "Trần Minh Khôi"}}
-	o.Signers = official.Signers{Chair: official.Signer{Person: signer, Name: "Cao Xuân Đĩnh"}}
-	issuing := o.Document("m", ref).Issuing
-	issuing.Signer = signer
-	issuing.Capacity = []org.CapacityLine{{Title: "Chánh Văn phòng"}}
-	o.Configure(o.Document("m", ref).Target, official.Settings{Issuing: issuing}, nil, must)
-	submitted(o, o.Document("m", ref).Target)
-	approved(o, o.Document("m", ref).Target)
-	o.User = signer
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	installFileDialogs(s)
-	screensUnderTest(s).OpenOfficial("m", ref, 0)
-	expectText(s, i18n.T("issuing.step_sign"), "Trần Minh Khôi")
-	press(s, "issuing.upload_signed")
-	expectText(s, i18n.T("issuing.signed_chair", "Cao Xuân Đĩnh"))
-}
-
-func TestPollsDocumentOpensWithItsTextFromAList(t *testing.T) {
-	s := screentest.New(t, fakeAfter(secretaryID)(), screentest.DeskOptions(), screentest.DeskSize)
-	a := screensUnderTest(s)
-	a.HasTab = func(string) bool { return false }
-	a.PreparesPoll = func(string) bool { return true }
-	a.OpenFromList("m", meeting.OfficialRef{Type: official.Notice}, 0, false)
-	if p, ok := a.Shell.TopView().(*editorPage); !ok || p.doc.ref.Type != official.Notice || !p.hasSubscribed {
-		t.Errorf("got %T", a.Shell.TopView())
-	}
+		choose(w, "issuing.remove")
+		press(w, "issuing.remove")
+		expectSelected(w, i18n.T("official.kind.minutes"))
+		if len(r.State().Official) > 0 {
+			r.T.Error("the document is still there")
+		}
+	})
 }

@@ -1,299 +1,384 @@
-package officialscreen
+package officialscreen_test
 
 import (
+	"bytes"
+	"cmp"
+	"io"
+	"net/http"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/office/tasks"
+	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/meeting/agendascreen"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
-var noticeRef = meeting.OfficialRef{Type: official.Notice}
-
-// fakeDrafting is like fakeAfter for the secretary, with a text that needs no review.
-func fakeDrafting(stages ...stage) func() *screentest.Fake {
-	return func() *screentest.Fake {
-		f := fakeAfter(secretaryID, stages...)()
-		f.MeetingView.PhaseTranslationKey = "meetings.closed"
-		f.MeetingView.BodyName = "Ủy ban nhân dân xã"
-		f.OfficialText = fakeWithMinutesText().OfficialText
-		f.OfficialText.PassagesWithDeletedSource = nil
-		f.OfficialText.Passages[5].SourceChanged = false
-		return f
-	}
+// previewScroll returns the rightmost area that scrolls.
+func previewScroll(w *apptest.Window) *widget.Scroll {
+	left := func(s *widget.Scroll) float32 { return fyne.CurrentApp().Driver().AbsolutePositionForObject(s).X }
+	return slices.MaxFunc(apptest.FindAll[*widget.Scroll](w), func(a, b *widget.Scroll) int { return cmp.Compare(left(a), left(b)) })
 }
 
-func startOnTab(t *testing.T, f *screentest.Fake) *screentest.Harness {
-	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
-	openReports(s)
-	return s
+// previewPages returns the pictures of the visible pages.
+func previewPages(w *apptest.Window) []*canvas.Image {
+	return slices.DeleteFunc(apptest.FindAll[*canvas.Image](w), func(i *canvas.Image) bool { return i.Size().Width < 200 })
 }
 
 func TestPreviewFollowsTheSavedTextWithoutMovingOrTakingTheFocus(t *testing.T) {
-	s := newEditorFixture(t, fakeDrafting()())
-	s.Window.Resize(screentest.DeskSize)
-	s.Update()
-	list := lastTab.preview.list
-	requests := &s.Fake.Official.DraftRequests
-	list.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -list.rows[1].top-20)})
-	s.RunQueuedWork()
-	offset := list.scroll.Offset
-	second := list.rows[1].object.(*sheet)
-	before := second.picture.Image
-	tapPassage(s.Harness, chairText)
-	field := s.Window.Canvas().Focused()
-	*requests = nil
-	s.TypeText(" Một")
-	s.RunQueuedWork()
-	if len(*requests) > 0 {
-		t.Errorf("fetched %q before the text was saved", *requests)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r, severalPages)
+		w := showMinutes(r, apptest.Secretary, onDesk)
+		scroll := previewScroll(w)
+		w.Act(func() {
+			scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -previewPages(w)[0].Size().Height-60)})
+		})
+		offset := scroll.Offset
+		second := previewPages(w)[0]
+		before := second.Image
 
-	s.fireTimer()
-	if !slices.Contains(*requests, "minutes 2") ||
-		slices.Contains(*requests, "minutes 1") ||
-		before == nil ||
-		second.picture.Image == before {
-		t.Errorf("fetched %q, want a new image of only the visible pages", *requests)
-	}
+		tapPassage(w, chairLabel)
+		field := w.Canvas.Focused()
+		r.TakeRequests()
+		w.Type(" Một")
+		if fetched := takeRequests(r, "/draft"); len(fetched) > 0 {
+			r.T.Errorf("fetched %q before the text was saved", fetched)
+		}
 
-	if list.scroll.Offset != offset || offset.Y == 0 || s.Window.Canvas().Focused() != field {
-		t.Error("the preview moved, or the field lost the focus")
-	}
+		r.Wait(saveDelay)
+		fetched := strings.Join(takeRequests(r, "/draft"), " ")
+		if !strings.Contains(fetched, "page=2") || strings.Contains(fetched, "page=1") || before == nil || second.Image == before {
+			r.T.Errorf("fetched %q, want a new image of only the visible pages", fetched)
+		}
+		if scroll.Offset != offset || offset.Y == 0 || w.Canvas.Focused() != field {
+			r.T.Error("the preview moved, or the field lost the focus")
+		}
 
-	*requests = nil
-	s.fireTimer()
-	if len(*requests) > 0 {
-		t.Errorf("a poll without a change fetched %q", *requests)
-	}
+		r.Wait(pollInterval)
+		if fetched := takeRequests(r, "/draft"); len(fetched) > 0 {
+			r.T.Errorf("a poll without a change fetched %q", fetched)
+		}
+	})
 }
 
 func TestFailedPreviewIsRetriedOnRequest(t *testing.T) {
-	f := fakeDrafting()()
-	f.Official.Offline = true
-	s := startOnTab(t, f)
-	expectText(s, i18n.T("editor.preview_failed"), chairText)
-	f.Official.Offline = false
-	press(s, "common.retry")
-	if len(f.Official.DraftRequests) == 0 || s.ShowsText(i18n.T("editor.preview_failed")) {
-		t.Error("the preview was not fetched again")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.Intercept(protocol.GetDraftPage, func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
+		w := openMinutes(r, apptest.Secretary)
+		w.ExpectText(i18n.T("editor.preview_failed"), chairLabel)
+
+		r.Intercept(protocol.GetDraftPage, nil)
+		press(w, "common.retry")
+		w.ExpectNoText(i18n.T("editor.preview_failed"))
+		if previewPages(w)[0].Image == nil {
+			r.T.Error("the preview was not fetched again")
+		}
+	})
 }
 
-func TestHiddenTabDoesNotPoll(t *testing.T) {
-	s := newEditorFixture(t, fakeDrafting()())
-	page := s.TopView().(*agendascreen.Page)
-	page.ShowTab(agendascreen.TabAgenda)
-	s.server.store(protocol.PassageChange{ID: "chair", Text: "Chủ tọa: người khác."})
-	before := lastTab.saver.textVersion
-	s.fireTimer()
-	if lastTab.saver.textVersion != before {
-		t.Error("the hidden tab fetched the text")
-	}
+func TestSecretaryIsTakenToTheDocumentsOnlyOnce(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := closeInFrontOfSecretary(r)
+		if tab := shownTab(w); tab != agendascreen.TabDocuments {
+			r.T.Errorf("closing leads to the tab %q", tab)
+		}
 
-	page.ShowTab(agendascreen.TabDocuments)
-	s.RunQueuedWork()
-	s.wantShown("Chủ tọa: người khác.")
+		showTab(w, agendascreen.TabAgenda)
+		r.Wait(pollInterval)
+		if shownTab(w) != agendascreen.TabAgenda {
+			r.T.Error("the secretary cannot leave the documents")
+		}
+	})
 }
 
 func TestNextStepLeadsFromTheMinutesToTheArchive(t *testing.T) {
-	s := startOnTab(t, fakeDrafting()())
-	o := &s.Fake.Official
-	page := s.TopView().(*agendascreen.Page)
-	page.ShowTab(agendascreen.TabAgenda)
-	pressNext(s, "Soạn biên bản")
-	if page.Tab() != agendascreen.TabDocuments || latestMinutes(s).State != "" {
-		t.Fatal("from another tab, the button must only show the document")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		w := r.Open(apptest.Secretary, onDesk)
+		w.Go(meetingPage)
+		w.Tap(nextStepLabel("Soạn biên bản"))
+		expectSelected(w, i18n.T("official.kind.minutes"))
+		expectState(r, "") // from another tab, the button only shows the document
 
-	pressNext(s, i18n.T("issuing.submit"))
-	pressNext(s, "Soạn thông báo kết luận")
-	pressNext(s, i18n.T("issuing.submit"))
-	if step := lastTab.NextStep(); step.Run != nil || step.Missing != "Biên bản: "+i18n.T("issuing.wait_approval") {
-		t.Errorf("while the chair has both: %+v", step)
-	}
+		press(w, "issuing.submit")
+		w.Tap(nextStepLabel("Soạn thông báo kết luận"))
+		press(w, "issuing.submit")
+		w.ExpectText("Biên bản: " + i18n.T("issuing.wait_approval"))
+		w.ExpectNoText(nextStepLabel(""))
 
-	for _, ref := range []meeting.OfficialRef{minutesRef, noticeRef} {
-		scan := func(o *screentest.FakeOfficial, t officialdocs.Target) {
-			o.AttachScan(t, session.UploadFile{Name: string(ref.Type)}, must)
+		for _, kind := range []official.Kind{official.Minutes, official.Notice} {
+			r.Official(kind).IssueOnPaper()
 		}
-		for _, next := range []stage{approved, numbered, scan, issued} {
-			next(o, o.Document("m", ref).Target)
-			o.User = secretaryID
-		}
-	}
-
-	s.Update()
-	s.RunQueuedWork()
-	expectText(s, i18n.T("desk.next_step", i18n.T("export.step_archive")))
+		w.ExpectText(nextStepLabel(i18n.T("export.step_archive")))
+	})
 }
 
-func TestNextStepSaysWhatIsMissing(t *testing.T) {
-	f := fakeDrafting()()
-	item := f.Official.State.Items["i1"]
-	item.State = meeting.Done
-	f.Official.State.Items["i1"] = item
-	f.ConclusionView.CanWrite = true
-	s := startOnTab(t, f)
-	if got := lastTab.NextStep().Missing; got != i18n.T("issuing.lacks_conclusions", "1") {
-		t.Errorf("missing: %q", got)
-	}
+func TestMissingConclusionCanBeWrittenAfterClosing(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		r.Do(apptest.Chair, meeting.RecordConclusion{Item: apptest.ReportItem, Text: "Thống nhất báo cáo."})
+		r.AdvanceClock(time.Hour)
+		r.Do(apptest.Chair, meeting.Close{})
 
-	press(s, "conclusion.write")
-	if s.TopViewTypeName() != "*minutesscreen.conclusionEditor" {
-		t.Errorf("the banner leads to %s", s.TopViewTypeName())
-	}
+		w := showMinutes(r, apptest.Secretary, onDesk)
+		missing := i18n.T("issuing.lacks_conclusions", "2")
+		if n := strings.Count(strings.Join(w.Texts(), "|"), missing); n != 2 {
+			r.T.Errorf("%q is shown %d times, want it in the header and below the text", missing, n)
+		}
+		press(w, "conclusion.write")
+		expectTitle(w, "conclusion.write")
+
+		w = showMinutes(r, apptest.Chair)
+		w.Tap(budgetTitle)
+		expectTitle(w, "conclusion.write")
+
+		w.OpenPlace(shell.PlaceHome)
+		w.Go(route.Meeting{ID: apptest.MeetingID, Item: apptest.BudgetItem})
+		w.ExpectText(i18n.T("conclusion.write"))
+	})
 }
 
-func TestNoticePointsToTasksThatAreNotAssigned(t *testing.T) {
-	f := fakeDrafting()()
-	f.MeetingView.Items[0].Conclusion.Text = "Giao Sở Tài chính hoàn thiện hồ sơ."
-	f.MayAssign = true
-	f.SuggestedDrafts = []tasks.TaskDraft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ."}}
-	s := startOnTab(t, f)
+func TestNoticePointsToTasksThatAreNotAssignedOrOutdated(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		const sentence = "Giao Sở Tài chính hoàn thiện hồ sơ."
+		closeMeeting(r)
+		r.Do(apptest.Chair, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: sentence})
+		reminder := i18n.T("issuing.lacks_tasks", "2")
+		w := showMinutes(r, apptest.Secretary, onDesk)
+		w.ExpectNoText(reminder)
 
-	reminder := i18n.T("issuing.lacks_tasks", "1")
-	if s.ShowsText(reminder) {
-		t.Error("the minutes show the reminder")
-	}
+		press(w, "official.kind.notice")
+		w.ExpectText(reminder)
 
-	press(s, "official.kind.notice")
-	expectText(s, reminder)
-	f.SuggestedDrafts = nil
-	s.Update()
-	if s.ShowsText(reminder) {
-		t.Error("the reminder stays after the task was assigned")
-	}
+		r.DoTask(apptest.Secretary, task.Assign{
+			Ref:         task.Ref{Task: "t"},
+			Description: sentence,
+			Assignee:    task.Party{Person: apptest.Reporter},
+			Source:      task.Source{Meeting: apptest.MeetingID, Item: apptest.BudgetItem, Conclusion: 2},
+		})
+		w.ExpectNoText(reminder, i18n.T("issuing.outdated_tasks", "2"))
+
+		r.Do(apptest.Chair, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: "Giao Sở Tài chính lập lại toàn bộ hồ sơ."})
+		w.ExpectText(i18n.T("issuing.outdated_tasks", "2"))
+	})
 }
 
 func TestInvitationIsSubmittedFromTheTabBeforeTheSitting(t *testing.T) {
-	f := fakeDrafting()()
-	f.MeetingView.Phase = meeting.Published
-	f.Official.State.Phase = meeting.Published
-	s := startOnTab(t, f)
-	invitation := meeting.OfficialRef{Type: official.Invitation}
-	press(s, "official.kind.minutes")
-	expectText(s, i18n.T("editor.not_held"))
-	screensUnderTest(s).OpenOfficial("m", invitation, 0)
-	pressNext(s, i18n.T("issuing.submit"))
-	if f.Official.State.OfficialDocument(invitation).Latest().State != official.Submitted || len(s.Views()) != 2 {
-		t.Errorf("the invitation was not submitted, or %d views are open", len(s.Views()))
-	}
-}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishWithoutDocuments()
+		invitation := r.Official(official.Invitation)
+		w := r.Open(apptest.Secretary, onDesk)
+		w.Go(documentsTab)
+		press(w, "official.kind.minutes")
+		w.ExpectText(i18n.T("editor.not_held"))
 
-func TestOutdatedSubmissionDoesNotMoveTheTypist(t *testing.T) {
-	s := newEditorFixture(t, fakeDrafting(submitted)())
-	s.tap("official.kind.minutes")
-	tapPassage(s.Harness, chairText)
-	field := s.editor().open.field
-	driver := fyne.CurrentApp().Driver()
-	at := driver.AbsolutePositionForObject(field)
-	s.TypeText(" Một")
-	s.Fake.Official.Text = "edited"
-	s.fireTimer()
-	s.wantShown(i18n.T("issuing.outdated"), i18n.T("desk.next_step", i18n.T("issuing.resubmit")))
-	if driver.AbsolutePositionForObject(field) != at || !field.HasFocus() {
-		t.Error("the field moved, or lost the focus")
-	}
-}
-
-func TestTabShowsTheReturnedFileWithItsMarks(t *testing.T) {
-	f := fakeDrafting(submitted)()
-	packed, _ := ink.Box{MinX: 80, MinY: 100, MaxX: 300, MaxY: 160}.Pack()
-	advance(&f.Official, func(o *screentest.FakeOfficial, target officialdocs.Target) {
-		o.User = chairID
-		must(o.Return(target, "Sửa trang 2", ink.Stroke{ID: "s", Page: 2, Version: 1, Tool: ink.Ellipse, Colour: 1, Ink: packed}))
+		w.Go(route.OfficialDocument{Meeting: apptest.MeetingID, Ref: invitation.Ref})
+		press(w, "issuing.submit")
+		if state := invitation.Latest().State; state != official.Submitted || w.PageCount() != 2 {
+			r.T.Errorf("the invitation is %q, and %d pages are open: %q", state, w.PageCount(), w.Texts())
+		}
 	})
-	s := startOnTab(t, f)
-	press(s, "editor.marks")
-	expectText(s, "Sửa trang 2", chairText, i18n.T("reader.page_short", 2, 3))
 }
 
-// A poll has no meeting page, so its secretary edits on a page above the document's.
+// A poll has no meeting page, so its secretary edits on a page of its own.
 func TestDocumentWithoutATabIsEditedOnItsOwnPage(t *testing.T) {
-	s := startOnMinutes(t, fakeDrafting())
-	screensUnderTest(s).afterFunc = func(time.Duration, func()) func() { return func() {} }
-	press(s, "official.open")
-	expectText(s, chairText)
-	if len(s.Fake.Official.DraftRequests) == 0 || s.ShowsText(i18n.T("official.kind.notice")) {
-		t.Error("want the preview, and no other document")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		const pollID = "plan"
+		r.FinishConsultation(pollID, "Kế hoạch phòng, chống thiên tai")
+		summary := route.ListedOfficialDocument{Meeting: pollID, Ref: meeting.OfficialRef{Type: official.OpinionSummary}}
+		expectEditor := func(w *apptest.Window) {
+			r.T.Helper()
+			w.ExpectNoText(i18n.T("official.kind.opinion_request"))
+			if len(apptest.FindAll[*widget.Passage](w)) == 0 || len(previewPages(w)) == 0 || previewPages(w)[0].Image == nil {
+				r.T.Errorf("want the text and its preview: %q", w.Texts())
+			}
+		}
 
-	press(s, "issuing.submit")
-	if latestMinutes(s).State != official.Submitted {
-		t.Error("not submitted")
-	}
+		w := r.Open(apptest.Secretary)
+		w.Go(summary)
+		press(w, "official.open")
+		expectEditor(w)
+
+		uitest.RequireDesktop(r.T)
+		w = r.Open(apptest.Secretary, onDesk) // here a list leads straight to the text
+		w.Go(summary)
+		expectEditor(w)
+
+		press(w, "issuing.submit")
+		if state := r.StateOf(pollID).OfficialDocument(summary.Ref).Latest().State; state != official.Submitted {
+			r.T.Errorf("the summary is %q: %q", state, w.Texts())
+		}
+	})
+}
+
+func TestOnlyASecretaryAddsATextToAConsultation(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		const pollID = "plan"
+		r.FinishConsultation(pollID, "Kế hoạch phòng, chống thiên tai")
+		submit := protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, pollID, string(official.OpinionSummary))
+		apptest.Fetch(r, apptest.Secretary, submit)
+
+		for person, want := range map[meeting.PersonID]bool{apptest.Secretary: true, apptest.Chair: false} {
+			w := r.Open(person)
+			w.Go(route.Poll{ID: pollID})
+			w.ExpectText(i18n.T("official.kind." + string(official.OpinionSummary)))
+			if got := w.Shows(i18n.T("issuing.add")); got != want {
+				r.T.Errorf("%s can add a text: %t", person, got)
+			}
+		}
+	})
 }
 
 func TestLateRollCallIsPointedOutUntilItIsCorrected(t *testing.T) {
-	f := fakeDrafting()()
-	state := &f.Official.State
-	warning := i18n.T("issuing.opening_quorum")
-	state.Sittings[0].Quorum.Needed = 2
+	lateMembers := []meeting.PersonID{apptest.ViceChair, apptest.Reporter}
+	for _, haveCome := range []bool{false, true} {
+		apptest.Run(t, func(r *apptest.Room) {
+			r.PublishWithoutDocuments()
+			r.Do(apptest.Chair, meeting.OpenSitting{})
+			r.Wait(20 * time.Minute)
+			if haveCome {
+				r.Do(apptest.Secretary, meeting.RecordPresence{People: lateMembers, As: attendance.Present})
+			}
+			r.Wait(40 * time.Minute)
+			r.Do(apptest.Chair, meeting.Close{})
 
-	s := startOnTab(t, f)
-	if s.ShowsText(warning) {
-		t.Error("the warning is shown although the member never came")
+			w := showMinutes(r, apptest.Secretary, onDesk)
+			warning := i18n.T("issuing.opening_quorum")
+			if w.Shows(warning) != haveCome {
+				r.T.Errorf("the members have come: %t; the window shows %q", haveCome, w.Texts())
+			}
+
+			for _, person := range lateMembers {
+				correction := meeting.CorrectAttendance{Sitting: 1, Person: person, As: attendance.Present, Reason: "Điểm danh muộn"}
+				r.Do(apptest.Secretary, correction)
+			}
+			w.ExpectNoText(warning)
+		})
 	}
+}
 
-	opened := state.Sittings[0].Started
-	state.Sittings[0].Ended = opened.Add(time.Hour)
-	state.Sittings[0].Attendance = state.Sittings[0].Attendance.WithEntry(
-		attendance.PresenceChange{As: attendance.Present, At: opened.Add(20 * time.Minute), By: memberID},
-		memberID,
-	)
-	s.Update()
-	expectText(s, warning)
-
-	must(f.Official.Execute(secretaryID, meeting.CorrectAttendance{
-		Sitting: 1,
-		Person:  memberID,
-		As:      attendance.Present,
-		Reason:  "Điểm danh muộn",
-	}))
-
-	s.Update()
-	if s.ShowsText(warning) {
-		t.Error("the warning stays after the correction")
-	}
+// typeUnsavedConclusion leaves a draft of the second item's conclusion on the device.
+func typeUnsavedConclusion(w *apptest.Window) {
+	w.Go(minutesHit)
+	w.Tap(budgetTitle)
+	press(w, "conclusion.mend")
+	w.Act(func() { openField(w).SetText("Thống nhất.") })
+	w.Restart()
 }
 
 func TestSubmittingAsksAboutAConclusionTypedBeforeARestart(t *testing.T) {
-	f := fakeDrafting()()
-	f.ConclusionView.Item = f.MeetingView.Items[1]
-	f.ConclusionView.CanWrite = true
-	s := startOnTab(t, f)
-	field := input.NewTextField("", "")
-	pane.NewDraft(screensUnderTest(s).Shell.Drafts, "conclusion/m/i2", field)
-	field.SetText("Thống nhất.")
-	s.Update()
-	expectText(s, i18n.T("conclusion.unsaved", "2"))
-	expectText(s, i18n.T("issuing.unsaved_help", "2"))
-	pressNext(s, i18n.T("issuing.submit"))
-	if latestMinutes(s).State == official.Submitted {
-		t.Error("submitted without a question")
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		w := r.Open(apptest.Secretary, onDesk)
+		typeUnsavedConclusion(w)
+		w.Go(minutesRoute)
+		w.ExpectText(i18n.T("conclusion.unsaved", "2"), i18n.T("issuing.unsaved_help", "2"))
+
+		press(w, "issuing.submit")
+		w.ExpectText(i18n.T("issuing.check_first"))
+		expectState(r, "")
+	})
+}
+
+// saveTemplate gives the office its own template for minutes.
+func saveTemplate(r *apptest.Room) {
+	sample := apptest.Fetch(r, apptest.Secretary, protocol.GetSampleTemplate.At(protocol.DraftMinutes))
+	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(sample.Data)), nil }
+	r.Device(apptest.Secretary).RoomAdmin.SaveTemplate(protocol.DraftMinutes, desk.File{Name: "Mẫu.docx", Open: open}, func(err error) {
+		if err != nil {
+			r.T.Error(err)
+		}
+	})
+	r.Wait(apptest.ActionTime)
+}
+
+func TestDownloadDrafts(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openMinutes(r, apptest.Secretary, saveTemplate)
+		choose(w, "official.draft_word")
+		choose(w, "official.word_own")
+		w.Tap(i18n.T("official.apart", i18n.T("official.kind.minutes"), "3", "Công tác cán bộ"))
+		choose(w, "official.draft_pdf")
+
+		const path = "GET /v1/meetings/m/reports/minutes."
+		want := []string{path + "docx", path + "docx?custom_template=1", path + "pdf?item=" + string(apptest.RestrictedItem)}
+		if got := takeRequests(r, path); !slices.Equal(got, want) {
+			r.T.Errorf("requests: %q, want %q", got, want)
+		}
+		if saved := w.Desktop.TakeSaved(); len(saved) != len(want) {
+			r.T.Errorf("%d files were saved", len(saved))
+		}
+	})
+}
+
+func expectSavedPDF(w *apptest.Window, namePrefix string) {
+	w.T.Helper()
+	saved := w.Desktop.TakeSaved()
+	if len(saved) != 1 || !strings.HasPrefix(saved[0].Name, namePrefix) || !bytes.HasPrefix(saved[0].Data, []byte("%PDF")) {
+		w.T.Errorf("saved %.40q", saved)
 	}
 }
 
-func TestNoticeWarnsOfATaskFromAnEarlierConclusion(t *testing.T) {
-	f := fakeDrafting()()
-	f.MayAssign = true
-	f.ItemWithOutdatedTasks = f.MeetingView.Items[0].ID
-	s := startOnTab(t, f)
-	press(s, "official.kind.notice")
-	expectText(s, i18n.T("issuing.outdated_tasks", "1"))
+func TestChairDownloadsTheUnsubmittedMinutesButAMemberDoesNot(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		w := r.Open(apptest.Member)
+		w.Go(documentsTab)
+		w.ExpectNoText(i18n.T("official.kind.minutes"), i18n.T("desk.tab_dossier"))
+
+		w = r.Open(apptest.Chair)
+		w.Go(documentsTab)
+		w.ExpectNoText(i18n.T("desk.tab_dossier"))
+		press(w, "official.kind.minutes", "official.draft_pdf")
+		expectSavedPDF(w, "bien-ban")
+	})
+}
+
+func TestMemberDownloadsTheInvitationThatWasNotIssued(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishWithoutDocuments()
+		w := r.Open(apptest.Member)
+		w.Go(documentsTab)
+		press(w, "official.kind.invitation")
+		expectSavedPDF(w, "giay-moi")
+	})
+}
+
+func TestRestrictedItemNeedsMinutesOnlyIfItWasDiscussed(t *testing.T) {
+	restricted := meeting.OfficialRef{Type: official.Minutes, Item: apptest.RestrictedItem}
+	for wasDiscussed, want := range map[bool]official.Step{false: official.StepNone, true: official.StepSubmit} {
+		apptest.Run(t, func(r *apptest.Room) {
+			holdSitting(r)
+			if wasDiscussed {
+				r.Do(apptest.Chair,
+					meeting.SetItemState{Item: apptest.BudgetItem, To: meeting.Done},
+					meeting.SetItemState{Item: apptest.RestrictedItem, To: meeting.Running},
+				)
+				r.Wait(10 * time.Minute)
+			}
+			r.Do(apptest.Chair, meeting.Close{})
+
+			w := showMinutes(r, apptest.Secretary, onDesk)
+			rows := w.Controller.Official.Rows(apptest.MeetingID)
+			at := slices.IndexFunc(rows, func(row officialdocs.Row) bool { return row.Ref == restricted })
+			if at < 0 || rows[at].Step != want {
+				r.T.Errorf("discussed: %t; rows: %+v", wasDiscussed, rows)
+			}
+		})
+	}
 }
