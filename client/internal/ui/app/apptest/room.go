@@ -95,6 +95,8 @@ func (r *Room) finish() {
 	r.network.SetStalled(false)
 	r.closeWindow()
 	r.Wait(0)
+	clearFyneCaches()
+	r.Wait(0)
 }
 
 // Wait lets d pass, and runs all work that becomes due on the server, on the devices and in the window.
