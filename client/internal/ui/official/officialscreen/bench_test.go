@@ -15,24 +15,27 @@ import (
 
 // newClosedMeeting returns a room whose meeting is closed and has one item with noteCount notes.
 func newClosedMeeting(b *testing.B, noteCount int) *servertest.Room {
-	commands := []meeting.Command{
+	room := servertest.New(b)
+	do := func(by meeting.PersonID, commands ...meeting.Command) {
+		for _, command := range commands {
+			if err := room.Execute(apptest.MeetingID, by, command); err != nil {
+				b.Fatal(err)
+			}
+		}
+	}
+
+	do(apptest.Secretary,
 		meeting.Create{Description: meeting.Description{Title: apptest.MeetingTitle}},
 		meeting.AddItem{ID: apptest.BudgetItem, Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: budgetTitle}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: apptest.Chair, Roles: []meeting.Role{meeting.Chair}}},
 		meeting.Publish{},
-		meeting.OpenSitting{},
-		meeting.SetItemState{Item: apptest.BudgetItem, To: meeting.Running},
-	}
+	)
+	do(apptest.Chair, meeting.OpenSitting{}, meeting.SetItemState{Item: apptest.BudgetItem, To: meeting.Running})
 	for i := range noteCount {
-		commands = append(commands, numberedNote(i))
+		do(apptest.Secretary, numberedNote(i))
 	}
+	do(apptest.Chair, meeting.Close{})
 
-	room := servertest.New(b)
-	for _, command := range append(commands, meeting.Close{}) {
-		if err := room.Execute(apptest.MeetingID, apptest.Secretary, command); err != nil {
-			b.Fatalf("%T: %v", command, err)
-		}
-	}
 	return room
 }
 
