@@ -390,17 +390,26 @@ func TestAnotherUnitsSealImageIsNotReused(t *testing.T) {
 		token := signtest.NewToken(r.T, council)
 		token.NewAnother(r.T, boundIdentity(r, "Ủy ban nhân dân thành phố Hải Lam", ""))
 
-		w := r.Open(apptest.Secretary, apptest.Size(1024, 768), apptest.English, apptest.Dark)
+		w := r.Open(apptest.Secretary)
 		remember(w, official.Seal, tokenChoice(r.T, council))
 		openSignPage(w, official.Seal)
 		w.ExpectText(i18n.T("sign.no_image"))
 
-		enterSecret(w, "1")
-		w.ExpectSnapshot("seal-wrong-pin-en")
-
 		w.Fill(i18n.T("sign.pin"), signtest.PIN)
 		w.Tap(i18n.T("sign.seal"))
 		expectSigned(w, official.Seal)
+	})
+}
+
+// It has one token, because SoftHSM lists several in a random order.
+func TestWrongPINForTheSeal(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		prepareSealing(r)
+		signtest.NewToken(r.T, boundIdentity(r, "Ủy ban nhân dân thành phố Hải Lam", ""))
+		w := r.Open(apptest.Secretary, apptest.Size(1024, 768), apptest.English, apptest.Dark)
+		openSignPage(w, official.Seal)
+		enterSecret(w, "1")
+		w.ExpectSnapshot("seal-wrong-pin-en")
 	})
 }
 
