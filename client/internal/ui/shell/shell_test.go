@@ -1,98 +1,93 @@
 package shell_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
 )
 
+var meetingPage = route.Meeting{ID: apptest.MeetingID}
+
 func TestWindowTitleShowsRoomScreenAndUser(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	for _, part := range []string{i18n.T("role.chair"), screentest.SampleUser.Name, "Phòng họp A"} {
-		if !strings.Contains(s.Window.Title(), part) {
-			t.Errorf("title %q lacks %q", s.Window.Title(), part)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		w := r.Open(apptest.Chair)
+		w.Go(meetingPage)
+
+		title := w.Shell.Window.Title()
+		for _, part := range []string{i18n.T("role.chair"), apptest.MeetingTitle, "Đỗ Khắc Tường", "Phòng họp số 1"} {
+			if !strings.Contains(title, part) {
+				r.T.Errorf("title %q lacks %q", title, part)
+			}
 		}
-	}
+	})
 }
 
 func TestScheduledUpdatesAreMergedIntoOne(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.MeetingsView.Running = nil
-	f.MeetingsView.Upcoming = nil // their covers would load in the background
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.RunQueuedWork()
+	apptest.Run(t, func(r *apptest.Room) {
+		w, updates := openQuietPage(r)
+		for range 100 {
+			w.Shell.ScheduleUpdate()
+		}
+		if n := updates.during(r, 0); n != 1 {
+			r.T.Errorf("100 changes at once updated the screens %d times", n)
+		}
 
-	for range 100 {
-		s.ScheduleUpdate()
-	}
-
-	n := 0
-	for s.RunOneQueuedFunc(0) {
-		n++
-	}
-
-	if n != 1 {
-		t.Errorf("100 changes at once updated the screens %d times", n)
-	}
-
-	s.ScheduleUpdate()
-	if !s.RunOneQueuedFunc(0) {
-		t.Error("a later change is not shown")
-	}
+		w.Shell.ScheduleUpdate()
+		if updates.during(r, 0) != 1 {
+			r.T.Error("a later change is not shown")
+		}
+	})
 }
 
 func TestUpdatesAndRepliesWaitForEndOfPress(t *testing.T) {
-	for name, later := range map[string]time.Time{"released": {}, "a finger rests": time.Now().Add(-time.Minute)} {
+	for name, endPress := range map[string]func(*apptest.Room, *uitest.Press){
+		"released":       func(_ *apptest.Room, press *uitest.Press) { press.Start = time.Time{} },
+		"a finger rests": func(r *apptest.Room, _ *uitest.Press) { r.Wait(2 * time.Second) },
+	} {
 		t.Run(name, func(t *testing.T) {
-			s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-			press := uitest.ReportPress(t, s.Window, time.Now().Add(time.Hour))
-			var order []string
-			v := &timedView{label: widget.NewText("", widget.StyleBody)}
-			s.Push(v)
-			s.Update()
-			v.onModel = func() { order = append(order, "update") }
-			s.ScheduleUpdate()
-			s.Host.Lifecycle.RunOnMainThread(func() { order = append(order, "reply") })
+			apptest.Run(t, func(r *apptest.Room) {
+				updates := newUpdateCounter()
+				w := r.Open(apptest.Member, apptest.InBrowser(&updates.History))
+				r.Stall()
+				w.Tap("Bình")
+				w.Tap(i18n.T("erase.own_title")) // a page that shows the reply to a request
+				reply := i18n.T("erase.no_files")
 
-			for range 3 {
-				s.RunOneQueuedFunc(time.Minute)
-				if len(order) > 0 {
-					t.Fatalf("%s during the press", order)
+				press := uitest.ReportPress(r.T, w.Shell.Window, time.Now())
+				updates.count = 0
+				w.Shell.ScheduleUpdate()
+				r.Reconnect()
+				w.ExpectNoText(reply)
+				if updates.count > 0 {
+					r.T.Error("an update during the press")
 				}
-			}
 
-			for press.Start = later; !slices.Equal(slices.Compact(slices.Clone(order)), []string{"update", "reply"}); {
-				if !s.RunOneQueuedFunc(time.Minute) {
-					t.Fatalf("after the press: %s", order)
+				endPress(r, press)
+				r.Wait(100 * time.Millisecond)
+				w.ExpectText(reply)
+				if updates.count == 0 {
+					r.T.Error("no update after the press")
 				}
-			}
+			})
 		})
 	}
 }
 
-type idleConsole struct{}
-
-func (idleConsole) Refresh() {}
-func (idleConsole) Close()   {}
-
-func TestConsoleThatStartsWithAFormFocusesItsField(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	field := input.NewTextField("", "")
-	s.PushConsole("consultation.title", func() shell.Console {
-		s.Host.Stack.Push(pane.Page{Object: field, InitialFocus: field.Focusable()})
-		return idleConsole{}
+func TestPageThatStartsWithAFormFocusesItsField(t *testing.T) {
+	uitest.RequireDesktop(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Secretary)
+		w.Go(route.PollEditor{})
+		w.Type("Kế hoạch")
+		if got := apptest.FindAll[*input.TextField](w)[0].Text(); got != "Kế hoạch" {
+			r.T.Errorf("what the user types first is lost: the field has %q", got)
+		}
 	})
-	if s.Window.Canvas().Focused() != field.Focusable() {
-		t.Error("what the user types first is lost")
-	}
 }

@@ -2,125 +2,119 @@ package shell_test
 
 import (
 	"testing"
-	"testing/synctest"
 	"time"
 
-	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestToastActionRunsInAnyWindow(t *testing.T) {
-	for _, size := range uitest.ReferenceSizes {
-		s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), size)
-		s.OpenAgenda("m")
-		opened := false
-		before := s.LastDrawnObject().Size()
-		s.ShowSuccessWithAction("Đã lưu.", "Mở tệp", func() { opened = true })
-		if now := s.LastDrawnObject().Size(); now != before {
-			t.Errorf("the screen changed from %v to %v", before, now)
-		}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := r.Open(apptest.Member)
 
-		if short := screentest.FindAll[*widget.ShortMessage](s); len(short) > 0 {
-			short[0].Tapped(nil)
-			s.TapDialogButton("Mở tệp")
-		} else {
-			s.Tap("Mở tệp")
-		}
+		for _, size := range uitest.ReferenceSizes {
+			w.Resize(size.Width, size.Height)
+			page := apptest.FindAll[*widget.Scroll](w)[0]
+			before := page.Size()
 
-		if !opened || s.ShowsText("Đã lưu.") {
-			t.Errorf("%v: the action must run and close the toast", size)
+			isOpened := false
+			w.Act(func() { w.Shell.ShowSuccessWithAction("Đã lưu.", "Mở tệp", func() { isOpened = true }) })
+			if page.Size() != before {
+				r.T.Errorf("the page changed from %v to %v", before, page.Size())
+			}
+
+			if short := apptest.FindAll[*widget.ShortMessage](w); len(short) > 0 {
+				w.Act(func() { test.Tap(short[0]) })
+			}
+			w.Tap("Mở tệp")
+			if !isOpened || w.Shows("Đã lưu.") {
+				r.T.Errorf("%v: the action must run and close the toast", size)
+			}
 		}
-	}
+	})
 }
 
 func TestLockAndSignOutRemoveToastAndMenu(t *testing.T) {
 	for _, stage := range []device.SignInStage{device.StageLocked, device.StageSignIn} {
-		f := screentest.SignedInFake()
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-		s.ShowSuccessWithAction("nhan-su.pdf", "Mở tệp", func() {})
-		widget.ShowMenu(s.Window.Canvas(), widget.MenuItem{Label: "nhan-su.pdf", Run: func() {}})
-		f.CurrentSignInStage = stage
-		s.Update()
-		if s.ShowsText("nhan-su.pdf") || s.Window.Canvas().Overlays().Top() != nil {
-			t.Errorf("%s: the toast or the menu stays", stage)
-		}
+		t.Run(string(stage), func(t *testing.T) {
+			apptest.Run(t, func(r *apptest.Room) {
+				const file = "nhan-su.pdf"
+				w, leaveIdle := r.OpenWithIdleLock(apptest.Member)
+				w.Shell.ShowSuccessWithAction(file, "Mở tệp", func() {})
+				w.Tap("Bình")
+				w.ExpectText(i18n.T("signin.change_pin"))
 
-		s.ShowSuccess("nhan-su.pdf")
-		if stage == device.StageLocked && s.ShowsText("nhan-su.pdf") {
-			t.Error("the lock screen shows a late result")
-		}
-	}
-}
+				if stage == device.StageLocked {
+					leaveIdle()
+					w.Act(func() { w.Shell.ShowSuccess(file) }) // a late result
+				} else {
+					w.Act(w.Controller.Device.SignOut)
+				}
 
-func TestCommandIsConfirmedOnlyAfterTheServersAnswer(t *testing.T) {
-	for _, isAnswered := range []bool{true, false} {
-		synctest.Test(t, func(t *testing.T) {
-			f := screentest.SignedInFake()
-			f.MeetingsView.Status.PendingCommands = 1
-			s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-			s.ShowSent(f.MeetingsView.Status, "question.thanks")
-			if s.ShowsText(i18n.T("question.thanks")) {
-				t.Error("confirmed before the answer")
-			}
-
-			if isAnswered {
-				f.MeetingsView.Status.PendingCommands = 0
-				s.Update()
-			}
-
-			for end := time.Now().Add(3 * time.Second); s.RunOneQueuedFunc(time.Until(end)); {
-			}
-
-			if s.ShowsText(i18n.T("question.thanks")) != isAnswered || s.ShowsText(i18n.T("state.will_send")) == isAnswered {
-				t.Errorf("wrong message; answered: %v", isAnswered)
-			}
-
-			f.MeetingsView.Status.PendingCommands = 0
-			s.Update()
-			if !s.ShowsText(i18n.T("question.thanks")) {
-				t.Error("a late answer is not confirmed")
-			}
+				w.ExpectNoText(file, i18n.T("signin.change_pin"))
+				if w.Shell.Stage() != stage {
+					r.T.Errorf("the stage is %q", w.Shell.Stage())
+				}
+			})
 		})
 	}
 }
 
-// openBallot is a ballot that covers the window until it is closed.
-type openBallot struct {
-	screentest.FakeBallotOverlay
-	isOpen bool
+func TestCommandIsConfirmedOnlyAfterTheServersAnswer(t *testing.T) {
+	for name, isLate := range map[string]bool{"in time": false, "late": true} {
+		t.Run(name, func(t *testing.T) {
+			apptest.Run(t, func(r *apptest.Room) {
+				r.PublishMeeting()
+				w := r.Open(apptest.Member)
+				w.Go(route.InvitationReply{Meeting: apptest.MeetingID})
+
+				r.Stall()
+				w.Tap(i18n.T("rsvp.coming"))
+				w.ExpectNoText(i18n.T("rsvp.thanks"), i18n.T("state.will_send"))
+
+				if isLate {
+					r.Wait(2 * time.Second)
+					w.ExpectText(i18n.T("state.will_send"))
+					w.ExpectNoText(i18n.T("rsvp.thanks"))
+				}
+
+				r.Reconnect()
+				r.Wait(2 * time.Second)
+				w.ExpectText(i18n.T("rsvp.thanks"))
+				w.ExpectNoText(i18n.T("state.will_send"))
+			})
+		})
+	}
 }
 
-func (b *openBallot) IsModal() bool { return b.isOpen }
-
 func TestErrorOutlastsTheBallotThatHidesIt(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		ballot := &openBallot{isOpen: true}
-		options := screentest.VietnameseOptions(1)
-		options.Consoles.Ballot = func(fyne.Window, func(votes.BallotView)) shell.BallotOverlay { return ballot }
-		s := screentest.New(t, screentest.SignedInFake(), options, screentest.TabletSize)
-		waitAMinute := func() {
-			end := time.Now().Add(time.Minute)
-			for s.RunOneQueuedFunc(time.Until(end)) {
-			}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+		plan.Question = "Thông qua dự toán"
+		r.Do(apptest.Secretary, meeting.PrepareVote{Item: apptest.BudgetItem, Vote: "v", Plan: plan})
+		r.Do(apptest.Chair, meeting.OpenVote{Item: apptest.BudgetItem, Vote: "v"})
+
+		w := r.Open(apptest.Member)
+		if !w.Shell.IsBallotOpen() {
+			r.T.Fatal("no ballot is open")
 		}
 
-		s.ShowError("Không lưu được.")
-		waitAMinute()
-		if !s.ShowsText("Không lưu được.") {
-			t.Error("the error went before anybody could read it")
-		}
+		const message = "Không lưu được."
+		w.Shell.ShowError(message)
+		r.Wait(19 * time.Second)
+		w.Back()
+		w.ExpectText(message)
 
-		ballot.isOpen = false
-		waitAMinute()
-		if s.ShowsText("Không lưu được.") {
-			t.Error("the error stays after the ballot")
-		}
+		r.Wait(10 * time.Second)
+		w.ExpectNoText(message)
 	})
 }
