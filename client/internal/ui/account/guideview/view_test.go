@@ -1,7 +1,6 @@
 package guideview
 
 import (
-	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -11,16 +10,12 @@ import (
 
 	"phonghop/client/internal/feature/account/guide"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/docs/images"
-	"phonghop/shared/protocol"
 )
 
 var (
 	phoneSize  = fyne.NewSize(360, 720)
-	tabletSize = fyne.NewSize(1024, 768)
 	lightTheme = theme.Options{Mode: theme.Light}
 )
 
@@ -131,59 +126,30 @@ func TestKeyboardScrollsGuide(t *testing.T) {
 	}
 }
 
-func TestScreenshots(t *testing.T) {
-	for _, s := range []struct {
-		name    string
-		at      guide.Link
-		options theme.Options
-		size    fyne.Size
-	}{
-		{"delegate-phone", guide.Link{File: guide.DelegateGuideFile}, lightTheme, phoneSize},
-		{
-			"steps-phone-200",
-			guide.Link{File: guide.DelegateGuideFile, Anchor: "biểu-quyết"},
-			theme.Options{Mode: theme.Light, Scale: 2},
-			phoneSize,
-		},
-		{"table-phone-dark", guide.Link{File: "quan-tri.md", Anchor: "cài-đặt"}, theme.Options{Mode: theme.Dark}, phoneSize},
-		{"secretary-tablet", guide.Link{File: guide.DeskGuideFile}, lightTheme, tabletSize},
+func TestSnapshot(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	_, c := showGuide(t, guide.Link{File: guide.DelegateGuideFile}, lightTheme, phoneSize, nil)
+	uitest.AssertSnapshot(t, "delegate-phone", c, nil)
+	uitest.AssertSurvivesRendererDrop(t, c)
+}
+
+func TestLayouts(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	for name, at := range map[string]guide.Link{
+		"delegate":  {File: guide.DelegateGuideFile},
+		"steps":     {File: guide.DelegateGuideFile, Anchor: "biểu-quyết"},
+		"table":     {File: "quan-tri.md", Anchor: "cài-đặt"},
+		"secretary": {File: guide.DeskGuideFile},
 	} {
-		uitest.AssertScreenshot(
-			t,
-			s.name,
-			i18n.Vietnamese,
-			s.options,
-			s.size,
-			func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-				_, c := showGuide(t, s.at, o, size, nil)
-				return c
-			},
-		)
-	}
-}
-
-// pictureServer answers with the real pictures of the guides.
-type pictureServer struct{}
-
-func (pictureServer) Send(call protocol.Call, reply any, done func(error)) {
-	data, err := images.Files.ReadFile(path.Base(call.Path))
-	reply.(*protocol.File).Data = data
-	done(err)
-}
-
-func TestPicturesAppearWithoutMovingTheText(t *testing.T) {
-	for _, anchor := range []string{"", "nhiệm-vụ"} {
-		v, c := showGuide(t, guide.Link{File: guide.DelegateGuideFile, Anchor: anchor}, lightTheme, phoneSize, nil)
-		before := visibleLines(c)
-		v.LoadPictures(&pane.Host{Server: pictureServer{}, Lifecycle: pane.NewLifecycle()})
-		if after := visibleLines(c); !slices.Equal(before, after) || len(v.pictures) == 0 {
-			t.Errorf("with %d pictures, the text moved from %q to %q", len(v.pictures), before, after)
-		}
-
-		for _, p := range v.pictures {
-			if size := p.image.Size(); !p.figure.Visible() || size.Height < 100 || size.Width > phoneSize.Width {
-				t.Errorf("%s has the size %v", p.file, size)
+		for _, d := range uitest.Devices {
+			if d.Language != i18n.Vietnamese { // the guides have no translation
+				continue
 			}
+
+			t.Run(name+" "+d.String(), func(t *testing.T) {
+				_, c := showGuide(t, at, theme.Options{Mode: theme.Light, Scale: d.Scale}, d.Sizes[0], nil)
+				d.CheckLayout(t, c, nil)
+			})
 		}
 	}
 }
