@@ -1,78 +1,87 @@
-package settingsscreen
+package settingsscreen_test
 
 import (
+	"slices"
 	"testing"
-	"time"
 
-	"phonghop/client/internal/core/device"
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/server/servertest"
 	"phonghop/shared/protocol"
 )
 
-// The screen does not send invalid input. If the server refuses, it shows the error and keeps the input. On success it
-// closes and shows a confirmation.
-func TestChangeOwnPIN(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.PhoneSize)
-	s.OpenSettings()
-	s.Push(newChangePINPage(screensUnderTest(s)))
+const newPIN = "482913"
 
-	v := s.TopView().(*changePINPage)
-	for _, c := range [][3]string{{"", "482913", "482913"}, {"111222", "4829", "4829"}, {"111222", "482913", "482914"}} {
-		v.oldPINField.SetText(c[0])
-		v.newPINField.SetText(c[1])
-		v.confirmField.SetText(c[2])
-		v.submit()
-	}
-
-	if len(s.Fake.RequestedPINChanges) > 0 {
-		t.Fatalf("PIN changes = %q", s.Fake.RequestedPINChanges)
-	}
-
-	v.confirmField.SetText("482913")
-	v.submit()
-	v.submit() // the response is still pending
-
-	me := string(s.Fake.MeetingsView.Me.ID)
-	if len(s.Fake.RequestedPINChanges) != 1 || s.Fake.RequestedPINChanges[0] != me+" 111222 482913" {
-		t.Fatalf("PIN changes = %q", s.Fake.RequestedPINChanges)
-	}
-
-	s.Fake.OnPINResult(device.NewError("wrong_pin"))
-	for s.RunOneQueuedFunc(50 * time.Millisecond) {
-	}
-
-	if device.ErrorCode(v.err) != "wrong_pin" || v.busy || v.newPINField.Text() != "482913" || s.TopView() != shell.View(v) {
-		t.Fatalf("after a refusal: %q, busy %t, %q", v.err, v.busy, v.newPINField.Text())
-	}
-
-	i18n.SetLanguage(i18n.English)
-	s.Update()
-	if v.newPINField.Text() != "482913" {
-		t.Error("the typed text is lost after a language change")
-	}
-
-	v.submit()
-	s.Fake.OnPINResult(nil)
-	for s.RunOneQueuedFunc(50 * time.Millisecond) {
-	}
-
-	if _, ok := s.TopView().(*settingsPage); !ok || !s.ShowsText(i18n.T("signin.pin_changed")) {
-		t.Error("a successful change does not go back and show a confirmation")
-	}
+func fillPINs(w *apptest.Window, old, next, again string) {
+	w.T.Helper()
+	w.Fill(i18n.T("signin.old_pin"), old)
+	w.Fill(i18n.T("signin.new_pin"), next)
+	w.Fill(i18n.T("signin.new_pin_again"), again)
 }
 
-func fakeAfterPINReset() *screentest.Fake {
-	f := screentest.SignedInFake()
-	f.PINResets = []protocol.PINReset{{At: time.Date(2026, 12, 18, 1, 5, 0, 0, time.UTC), Name: "Trần Thu Vân"}}
-	return f
+func takePINRequests(r *apptest.Room) int {
+	return len(slices.DeleteFunc(r.TakeRequests(), func(request string) bool { return request != "PUT /v1/people/member/pin" }))
+}
+
+// The page does not send invalid input, and keeps the input after a refusal. On success it closes with a confirmation.
+func TestChangeOwnPIN(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Member, apptest.Phone)
+		tapInAccountMenu(w, "signin.change_pin")
+		for _, c := range [][3]string{{"", newPIN, newPIN}, {servertest.PIN, "4829", "4829"}, {servertest.PIN, newPIN, "482914"}} {
+			fillPINs(w, c[0], c[1], c[2])
+			w.Tap(i18n.T("common.save"))
+		}
+
+		w.ExpectText(i18n.T("signin.pins_differ"))
+		if n := takePINRequests(r); n > 0 {
+			r.T.Fatalf("%d requests with invalid input", n)
+		}
+
+		fillPINs(w, "111222", newPIN, newPIN)
+		r.Stall()
+		w.Tap(i18n.T("common.save"))
+		w.Field(i18n.T("signin.new_pin_again")).Focusable().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+		r.Reconnect()
+		w.ExpectText(i18n.Refusal(protocol.CodeWrongPIN))
+		if n := takePINRequests(r); n != 1 {
+			r.T.Errorf("%d requests, want only the first", n)
+		}
+
+		w.Act(func() { i18n.SetLanguage(i18n.English) })
+		if got := w.Field(i18n.T("signin.new_pin")).Text(); got != newPIN {
+			r.T.Errorf("after a refusal and a language change, the new PIN is %q", got)
+		}
+
+		w.Fill(i18n.T("signin.old_pin"), servertest.PIN)
+		w.Tap(i18n.T("common.save"))
+		w.ExpectText(i18n.T("signin.pin_changed"))
+		if w.PageCount() != 1 {
+			r.T.Error("the page stays open")
+		}
+
+		_, _, err := r.Services().Accounts.SignIn(r.T.Context(), apptest.Member, newPIN, protocol.Device{ID: "phone"}, "10.0.0.1")
+		r.Must(err)
+	})
 }
 
 func TestPINResetIsShownOnce(t *testing.T) {
-	s := screentest.New(t, fakeAfterPINReset(), screentest.VietnameseOptions(1), screentest.PhoneSize)
-	s.Update()
-	if n := len(s.Window.Canvas().Overlays().List()); n != 1 {
-		t.Errorf("%d notices are shown", n)
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.Must(r.Services().Accounts.ResetSecret(r.T.Context(), apptest.Member, servertest.PIN, r.Roster().People[apptest.Secretary]))
+		w := r.Open(apptest.Member, apptest.Phone)
+		w.Act(w.Shell.Update)
+		w.ExpectText(i18n.T("signin.reset_by", "Trần Thu Vân", "08:00", i18n.FormatDate(apptest.StartTime)))
+
+		w.Tap(i18n.T("signin.reset_seen"))
+		w.ExpectNoText(i18n.T("signin.reset_title"))
+	})
+}
+
+func TestChangePINLayout(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Member)
+		w.CheckLayouts("own-pin", func() { tapInAccountMenu(w, "signin.change_pin") })
+	})
 }

@@ -1,74 +1,79 @@
-package settingsscreen
+package settingsscreen_test
 
 import (
-	"fmt"
 	"testing"
 
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/security"
 	"phonghop/shared/protocol"
 )
 
-func fakeWithOwnFiles() *screentest.Fake {
-	f := screentest.SignedInFake()
-	at := screentest.SampleMeetingTime
-	f.ErasableFiles.Files = []protocol.ErasableFile{{Hash: "new", Name: "Bảng lương tháng 11.xlsx", At: at, Places: 1}}
+const (
+	payroll   = "Bảng lương tháng 11.pdf"
+	staffFile = "Hồ sơ cán bộ.pdf"
+)
 
-	f.Erasures.Erasures = []protocol.Erasure{
-		{Hash: "waits", Name: "Ảnh chụp.jpg", State: protocol.ErasureWaiting, RequestedBy: string(f.MeetingsView.Me.ID), RequestedAt: at},
-		{
-			Hash:           "done",
-			Name:           "Hồ sơ cán bộ.pdf",
-			State:          protocol.ErasureErased,
-			RequestedBy:    string(f.MeetingsView.Me.ID),
-			RequestedAt:    at,
-			MayAllowUpload: true,
-		},
-	}
-
-	return f
-}
-
-func openOwnFiles(s *screentest.Harness) {
-	screensUnderTest(s).OpenAccountMenu()
-	s.TapInMenu(i18n.T("erase.own_title"))
-	s.RunQueuedWork()
-}
-
-func TestUserErasesAnOwnFileAndAllowsAnother(t *testing.T) {
-	s := screentest.New(t, fakeWithOwnFiles(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	openOwnFiles(s)
-	s.Tap("Bảng lương tháng 11.xlsx")
-	s.TapDialogButton(i18n.T("erase.continue")) // without a reason
-	s.DialogFields()[0].SetText(" Nhầm ")
-	s.TapDialogButton(i18n.T("erase.continue"))
-
-	for _, step := range [][2]string{{"Ảnh chụp.jpg", "erase.withdraw"}, {"Hồ sơ cán bộ.pdf", "erase.allow"}} {
-		s.RunQueuedWork()
-		s.Tap(step[0])
-		s.TapDialogButton(i18n.T(step[1]))
-	}
-
-	const want = "[PUT /v1/erasures/new {Reason:Nhầm Places:1} DELETE /v1/erasures/waits POST /v1/erasures/done/upload-permission]"
-	if got := fmt.Sprint(s.Fake.RecordedCommands); got != want {
-		t.Errorf("requests: %s", got)
+// submitFiles hands files in for the Reporter's item.
+func submitFiles(r *apptest.Room, names ...string) {
+	r.DraftMeeting()
+	r.Do(apptest.Secretary, meeting.RequestSubmission{Item: apptest.BudgetItem, From: apptest.Reporter, Due: "2026-11-30"})
+	for _, name := range names {
+		hash := r.Upload(apptest.Reporter, name, servertest.PDF(name, 1))
+		id := secretariat.SubmissionID(hash[:8])
+		r.Do(apptest.Reporter, meeting.Submit{Item: apptest.BudgetItem, Submission: id, Hash: hash, Name: name})
 	}
 }
 
-func TestOutsidersMenuHasOnlyWhatTheServerAllows(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.MeetingsView.Me.IsOutsider = true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	screensUnderTest(s).OpenAccountMenu()
+func listErasures(r *apptest.Room) []protocol.Erasure {
+	return apptest.Fetch(r, apptest.Reporter, protocol.ListErasures.At()).Erasures
+}
 
-	for key, want := range map[string]bool{
-		"signin.change_pin": true,
-		"bindings.title":    false,
-		"export.all":        false,
-		"erase.own_title":   false,
-	} {
-		if s.DialogShowsText(i18n.T(key)) != want {
-			t.Errorf("%s is shown: %t", key, !want)
+func TestUserErasesAnOwnFileAndAllowsItAgain(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		submitFiles(r, payroll)
+		w := r.Open(apptest.Reporter)
+		tapInAccountMenu(w, "erase.own_title")
+
+		w.Tap(payroll)
+		w.Tap(i18n.T("erase.continue"))
+		w.ExpectText(i18n.T("desk.needed"))
+
+		w.Fill(i18n.T("erase.reason"), " Nhầm ")
+		w.Tap(i18n.T("erase.continue"))
+		if all := listErasures(r); len(all) != 1 || all[0].Reason != "Nhầm" || all[0].State != protocol.ErasureErased {
+			r.T.Fatalf("erasures: %+v", all)
 		}
-	}
+
+		w.Tap(payroll)
+		w.Tap(i18n.T("erase.allow"))
+		if all := listErasures(r); !all[0].UploadAllowed {
+			r.T.Errorf("erasures: %+v", all)
+		}
+	})
+}
+
+func TestUserWithdrawsARequestThatWaitsForASecondPerson(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		submitFiles(r, payroll, staffFile)
+		w := r.Open(apptest.Reporter)
+		r.ChangeRoster(roster.SetProfile{Profile: security.Level2})
+		tapInAccountMenu(w, "erase.own_title")
+
+		w.Tap(payroll)
+		w.Fill(i18n.T("erase.reason"), "Nhầm")
+		w.Tap(i18n.T("erase.send_request"))
+		w.CheckLayouts("own-files", func() { tapInAccountMenu(w, "erase.own_title") })
+		w.ExpectText(staffFile, i18n.T("erase.waiting"))
+
+		w.Tap(i18n.T("erase.waiting"))
+		w.Tap(i18n.T("erase.withdraw"))
+		if all := listErasures(r); len(all) > 0 {
+			r.T.Errorf("erasures: %+v", all)
+		}
+	})
 }

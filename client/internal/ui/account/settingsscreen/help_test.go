@@ -1,101 +1,157 @@
-package settingsscreen
+package settingsscreen_test
 
 import (
 	"slices"
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/account/guide"
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/account/guideview"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
 )
 
-func TestHelp(t *testing.T) {
-	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Window.Canvas().OnTypedRune()('?')
-
-	h, ok := s.TopView().(*helpPage)
-	if !ok {
-		t.Fatalf("top view = %T", s.TopView())
-	}
-	if got := h.roles(); len(got) != 5 {
-		t.Errorf("roles %v", got)
-	}
-
-	s.Window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyF1})
-	s.Pop()
-	if _, twice := s.TopView().(*helpPage); twice {
-		t.Error("the help opened twice")
-	}
-
-	f.MeetingsView.Me.IsAdmin = false
-	f.MeetingsView.Running = nil
-	f.MeetingsView.Upcoming = nil
-	if got := (&helpPage{Area: screensUnderTest(s)}).roles(); len(got) != 2 {
-		t.Errorf("a delegate's roles: %v", got)
-	}
+func openGuide(w *apptest.Window, file string) {
+	w.T.Helper()
+	w.Go(route.Help{})
+	w.Tap(guide.Find(file).Title)
 }
 
-func TestHelpListsTheGuideForTheRoleFirst(t *testing.T) {
-	for role, want := range map[meeting.Role]string{
-		meeting.Chair:     guide.ChairGuideFile,
-		meeting.Secretary: guide.DeskGuideFile,
-		"":                guide.DelegateGuideFile,
-	} {
-		f := screentest.SignedInFake()
-		f.MeetingsView = agenda.MeetingsView{Loaded: true, Past: []agenda.MeetingRow{{ID: "m", Roles: []meeting.Role{role}}}}
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
-		screensUnderTest(s).OpenHelp()
-		if got := screentest.FindAll[*widget.Card](s)[0].Data().Title; got != guide.Find(want).Title {
-			t.Errorf("role %q: the first guide is %q, want %s", role, got, want)
+// visibleLines returns the lines of text that are not scrolled out of view.
+func visibleLines(w *apptest.Window) (lines []string) {
+	for _, e := range uitest.VisibleElements(w.Canvas) {
+		if e.Kind == "line" {
+			lines = append(lines, e.Text)
 		}
 	}
+	return lines
+}
+
+func TestHelpKeysOpenItOnce(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Member)
+		w.Type("?")
+		w.ExpectText(i18n.T("help.guides"))
+
+		w.PressKey(fyne.KeyF1)
+		w.Back()
+		w.ExpectNoText(i18n.T("help.guides"))
+	})
+}
+
+func TestHelpFollowsTheRole(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		tips := []string{"help.delegate_follow", "help.presenter_ask", "help.chair_next", "help.secretary_drop", "help.projector_start"}
+
+		for person, want := range map[meeting.PersonID]struct {
+			firstGuide string
+			tips       []string
+		}{
+			apptest.Member:    {guide.DelegateGuideFile, tips[:2]},
+			apptest.Chair:     {guide.ChairGuideFile, tips[:3]},
+			apptest.Secretary: {guide.DeskGuideFile, slices.Concat(tips[:2], tips[3:])},
+		} {
+			w := r.Open(person, apptest.Phone)
+			w.Go(route.Help{})
+			if got := apptest.FindAll[*widget.Card](w)[0].Data().Title; got != guide.Find(want.firstGuide).Title {
+				r.T.Errorf("%s: the first guide is %q, want %s", person, got, want.firstGuide)
+			}
+
+			shown := slices.DeleteFunc(slices.Clone(tips), func(key string) bool { return !w.Shows(i18n.T(key)) })
+			if !slices.Equal(shown, want.tips) {
+				r.T.Errorf("%s: tips %q, want %q", person, shown, want.tips)
+			}
+		}
+	})
 }
 
 func TestEveryGuideOpensBeforeJoiningARoom(t *testing.T) {
-	s := screentest.New(
-		t,
-		&screentest.Fake{CurrentSignInStage: device.StageRoomList},
-		screentest.EnglishOptions(theme.Light),
-		screentest.PhoneSize,
-	)
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Show(r.NewDevice(nil), apptest.English, apptest.Phone)
+		w.Tap("Settings")
+		w.Tap("Help")
+		w.ExpectText("in Vietnamese")
 
-	s.OpenSettings()
-	s.Tap("Help")
-	if !s.ShowsText("in Vietnamese") {
-		t.Error("the language of the guides is not mentioned")
-	}
+		for _, g := range guide.All() {
+			w.Tap(g.Title)
+			if len(apptest.FindAll[*guideview.View](w)) != 1 {
+				r.T.Fatalf("%s did not open", g.File)
+			}
 
-	for _, g := range guide.All() {
-		s.Tap(g.Title)
-		if _, ok := s.TopView().(*guidePage); !ok || !s.ShowsText(g.Title) {
-			t.Fatalf("%s did not open; top view = %T", g.File, s.TopView())
+			w.PressKey(fyne.KeyF1) // must not open a second help
+			w.PressKey(fyne.KeyEscape)
+			w.ExpectText("in Vietnamese")
 		}
-		s.PressKey(fyne.KeyF1) // must not open a second help
-		s.PressKey(fyne.KeyEscape)
-	}
+	})
 }
 
 func TestBackFromALinkedGuideKeepsThePosition(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.PhoneSize)
-	screensUnderTest(s).openGuide(guide.Link{File: guide.ChairGuideFile, Anchor: "kết-luận-và-giao-việc"})
-	expectHeading := func(text string) {
-		t.Helper()
-		if !slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool { return e.Text == text }) {
-			t.Errorf("heading %q is not visible", text)
-		}
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Chair, apptest.Phone)
+		openGuide(w, guide.ChairGuideFile)
+		w.PressKey(fyne.KeyPageDown)
+		before := visibleLines(w)
 
-	expectHeading("Kết luận và giao việc")
-	s.Tap("Các bước")
-	expectHeading("Giao việc và theo dõi")
-	s.PressKey(fyne.KeyEscape)
-	expectHeading("Kết luận và giao việc")
+		w.Tap("Các bước")
+		if lines := visibleLines(w); !slices.Contains(lines, "Giao việc và theo dõi") {
+			r.T.Errorf("the link leads to %q", lines)
+		}
+
+		w.PressKey(fyne.KeyEscape)
+		if after := visibleLines(w); !slices.Equal(after, before) {
+			r.T.Errorf("the text moved from %q to %q", before, after)
+		}
+	})
+}
+
+func TestPicturesAppearWithoutMovingTheText(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Member, apptest.Phone)
+		for _, key := range []fyne.KeyName{fyne.KeyHome, fyne.KeyEnd} {
+			w.Restart()
+			r.Stall()
+			openGuide(w, guide.DelegateGuideFile)
+			w.PressKey(key)
+			before := visibleLines(w)
+			icons := apptest.FindAll[*canvas.Image](w)
+
+			r.Reconnect()
+			if after := visibleLines(w); !slices.Equal(before, after) {
+				r.T.Errorf("%s: the text moved from %q to %q", key, before, after)
+			}
+
+			isIcon := func(i *canvas.Image) bool { return slices.Contains(icons, i) }
+			pictures := slices.DeleteFunc(apptest.FindAll[*canvas.Image](w), isIcon)
+			if len(pictures) == 0 {
+				r.T.Error("no picture has appeared")
+			}
+			for _, p := range pictures {
+				if size := p.Size(); size.Height < 100 || size.Width > w.Canvas.Size().Width {
+					r.T.Errorf("a picture has the size %v", size)
+				}
+			}
+		}
+	})
+}
+
+func TestHelpLayout(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Secretary)
+		w.CheckLayouts("help", func() { w.Go(route.Help{}) })
+	})
+}
+
+func TestGuideLayout(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Member, apptest.Phone)
+		w.CheckLayouts("guide", func() { openGuide(w, guide.DelegateGuideFile) })
+		w.ExpectSnapshot("guide-vi-phone")
+	})
 }

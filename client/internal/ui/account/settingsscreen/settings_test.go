@@ -1,85 +1,133 @@
-package settingsscreen
+package settingsscreen_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/secretariat"
 )
+
+// openAccountMenu taps the user's entry of the navigation. A rail shows only the given name.
+func openAccountMenu(w *apptest.Window) {
+	w.T.Helper()
+	name := w.Controller.Agenda.CurrentUser().Name
+	if w.Shell.IsCompact() {
+		w.Tap(i18n.T("common.more"))
+	} else if !slices.Contains(w.Texts(), name) {
+		words := strings.Fields(name)
+		name = words[len(words)-1]
+	}
+
+	w.Tap(name)
+}
+
+func tapInAccountMenu(w *apptest.Window, key string) {
+	w.T.Helper()
+	openAccountMenu(w)
+	w.Tap(i18n.T(key))
+}
+
+func openBallot(r *apptest.Room) *apptest.Window {
+	r.OpenSitting()
+	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	plan.Question = "Thông qua dự toán"
+	r.Do(apptest.Secretary, meeting.PrepareVote{Item: apptest.BudgetItem, Vote: "v", Plan: plan})
+	r.Do(apptest.Chair, meeting.OpenVote{Item: apptest.BudgetItem, Vote: "v"})
+
+	return r.Open(apptest.Member)
+}
+
+func putBallotAside(w *apptest.Window) {
+	for step := 0; step < 2 && w.Shell.IsBallotOpen(); step++ {
+		w.Back()
+	}
+}
 
 func TestSignOutWarnsOfUnsentData(t *testing.T) {
 	for name, c := range map[string]struct {
-		unsent votes.UnsentCounts
-		draft  bool
-		says   []string
-		ask    string
+		open       func(*apptest.Room) *apptest.Window
+		says       []string
+		confirmKey string
 	}{
-		"nothing": {votes.UnsentCounts{}, false, []string{i18n.T("signin.sign_out_help")}, "signin.sign_out"},
-		"a ballot and notes": {
-			votes.UnsentCounts{BallotCount: 1, OtherCommandCount: 2},
-			false,
-			[]string{i18n.N("signin.unsent_ballots", 1), i18n.N("signin.unsent_wishes", 2), i18n.T("signin.unsent_help")},
-			"signin.unsent_out",
+		"nothing": {
+			open:       func(r *apptest.Room) *apptest.Window { return r.Open(apptest.Member) },
+			says:       []string{i18n.T("signin.sign_out_help")},
+			confirmKey: "signin.sign_out",
 		},
-		"a ballot half filled in": {votes.UnsentCounts{}, true, []string{i18n.T("signin.unsent_draft")}, "signin.unsent_out"},
+		"a ballot and requests": {
+			open: func(r *apptest.Room) *apptest.Window {
+				w := openBallot(r)
+				r.Disconnect()
+
+				c := w.Controller
+				vote := agenda.VoteRef{Meeting: apptest.MeetingID, Item: apptest.BudgetItem, Vote: "v"}
+				r.Must(c.Votes.CastBallot(vote, poll.Ballot{Marks: []int{0}}))
+				r.Must(c.Device.Submit(apptest.MeetingID, meeting.RequestPresenter{Item: apptest.BudgetItem}))
+				r.Must(c.Device.Submit(apptest.MeetingID, meeting.RequestService{Call: "c", Type: secretariat.ServiceKindWater}))
+				r.Wait(apptest.ActionTime)
+
+				return w
+			},
+			says:       []string{i18n.N("signin.unsent_ballots", 1), i18n.N("signin.unsent_wishes", 2), i18n.T("signin.unsent_help")},
+			confirmKey: "signin.unsent_out",
+		},
+		"a ballot half filled in": {
+			open: func(r *apptest.Room) *apptest.Window {
+				w := openBallot(r)
+				w.Tap("Tán thành")
+				return w
+			},
+			says:       []string{i18n.T("signin.unsent_draft")},
+			confirmKey: "signin.unsent_out",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := screentest.SignedInFake()
-			f.UnsentCounts = c.unsent
-			over := &screentest.FakeBallotOverlay{ReportsUnsentInput: c.draft}
-			o := screentest.VietnameseOptions(1)
-			o.Consoles.Ballot = over.Factory
-			s := screentest.New(t, f, o, screentest.TabletSize)
-			screentest.ScreensOf[*Area](s).OpenAccountMenu()
-			s.Tap(i18n.T("signin.sign_out"))
-
-			for _, text := range c.says {
-				if !s.DialogShowsText(text) {
-					t.Errorf("the dialog does not show %q", text)
+			apptest.Run(t, func(r *apptest.Room) {
+				w := c.open(r)
+				putBallotAside(w)
+				tapInAccountMenu(w, "signin.sign_out")
+				w.ExpectText(c.says...)
+				if w.Shell.Stage() != device.StageSignedIn {
+					r.T.Fatal("signed out before the confirmation")
 				}
-			}
 
-			if s.HasRecordedCommand("sign out") {
-				t.Fatal("signed out before the confirmation")
-			}
-
-			s.TapDialogButton(i18n.T(c.ask))
-			if !s.HasRecordedCommand("sign out") {
-				t.Error("the confirmation does not sign out")
-			}
+				w.Tap(i18n.T(c.confirmKey))
+				if w.Shell.Stage() == device.StageSignedIn {
+					r.T.Error("the confirmation does not sign out")
+				}
+			})
 		})
 	}
 }
 
-func TestUnsentWarningScreenshots(t *testing.T) {
-	uitest.SkipUnderRace(t)
-	for _, p := range []struct {
-		name    string
-		fake    func() *screentest.Fake
-		options shell.Options
-		size    fyne.Size
-	}{
-		{"settings-unsent-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize},
-		{
-			"settings-unsent-en-200-phone",
-			screentest.SignedInFake,
-			shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}},
-			screentest.PhoneSize,
-		},
-	} {
-		t.Run(p.name, func(t *testing.T) {
-			f := p.fake()
-			f.UnsentCounts = votes.UnsentCounts{BallotCount: 1, OtherCommandCount: 3}
-			s := screentest.New(t, f, p.options, p.size)
-			screentest.ScreensOf[*Area](s).OpenAccountMenu()
-			s.Tap(i18n.T("signin.sign_out"))
-			s.AssertScreenshot(p.name)
-		})
-	}
+func TestOutsidersMenuHasOnlyWhatTheServerAllows(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		staffOnly := []string{i18n.T("bindings.title"), i18n.T("export.all"), i18n.T("erase.own_title")}
+		w := r.Open(apptest.Member)
+		openAccountMenu(w)
+		w.ExpectText(staffOnly...)
+
+		r.AddPerson(roster.Person{ID: "outsider", Kind: roster.KindOutsider, Name: "Hoàng Minh Khôi", Until: "2026-12-31"})
+		w = r.Open("outsider")
+		openAccountMenu(w)
+		w.ExpectText(i18n.T("signin.change_pin"))
+		w.ExpectNoText(staffOnly...)
+	})
+}
+
+func TestSettingsLayout(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Member)
+		w.CheckLayouts("settings", func() { w.Go(route.Settings{}) })
+		w.ExpectText("Phạm Văn Bình", "Giám đốc Sở Xây dựng · Phòng họp số 1")
+	})
 }
