@@ -1,66 +1,61 @@
-package signinscreen
+package signinscreen_test
 
 import (
+	"strings"
 	"testing"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/home/homescreen"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/meeting"
 )
 
-// The QR code on a seat preselects the person who is assigned to that seat. The app then opens the meeting in the QR
-// code, even if a different meeting is running.
-func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.LastSignedInPerson = "ha"
-	o := screentest.VietnameseOptions(1)
-	o.QRCodeTarget = shell.QRCodeTarget{MeetingID: "n", Person: "hoa"}
+func withSeatCode(meetingID string, person meeting.PersonID) apptest.Option {
+	return func(s *apptest.Setup) { s.QRCodeTarget = shell.QRCodeTarget{MeetingID: meetingID, Person: person} }
+}
 
-	s := screentest.New(t, f, o, screentest.PhoneSize)
-	if in, ok := s.TopView().(*signInPage); !ok || in.selectedPersonID != "hoa" || in.deviceUsage() != device.UsageShared {
-		t.Errorf("wrong person preselected: %+v", s.TopView())
-	}
-
-	exists := screentest.FakeWithAttendance(false)
-	f.CurrentSignInStage = device.StageSignedIn
-	f.MeetingsView = exists.MeetingsView
-	f.MeetingView = exists.MeetingView
-	f.MeetingsView.AutoOpenID = "m"
-	s.Update()
-	if at, ok := s.TopView().(*agendascreen.Page); !ok || at.MeetingID != "n" {
-		t.Fatalf("top view = %+v", s.TopView())
-	}
-
-	f.RecordedCommands = nil
-	s.Tap(i18n.T("attendance.i_am_here"))
-	s.ExpectCommands("here n")
-	s.Pop() // going back to the list must not reopen the meeting
-	s.Update()
-	if _, ok := s.TopView().(*homescreen.Page); !ok {
-		t.Errorf("top view after going back = %+v", s.TopView())
+func expectMeeting(w *apptest.Window, title string) {
+	w.T.Helper()
+	if got := w.Shell.TopView().Title(); !strings.Contains(got, title) {
+		w.T.Fatalf("the page is %q, want %q", got, title)
 	}
 }
 
-// If the QR code refers to an unknown meeting or person, the app ignores that reference and shows its usual screens.
+// The code wins over the device's last user, and over a meeting that is running.
+func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		r.PublishOtherMeeting("n", meeting.Description{Title: "Họp chuyên đề", Starts: apptest.StartTime})
+		c := r.Device(apptest.Guest)
+		c.Device.SignOut()
+
+		w := r.Show(c, apptest.Phone, withSeatCode("n", apptest.Member))
+		w.ExpectText(memberName, i18n.T("signin.pin_prompt"))
+		enterPIN(w, servertest.PIN)
+		expectMeeting(w, "Họp chuyên đề")
+
+		w.Tap(i18n.T("attendance.i_am_here"))
+		if got := r.StateOf("n").Attendance.LatestEntry(apptest.Member).As; got != attendance.Present {
+			r.T.Errorf("the member is recorded as %q", got)
+		}
+
+		w.Back()
+		if w.PageCount() != 1 {
+			r.T.Error("going back opens a meeting again")
+		}
+	})
+}
+
 func TestStaleQRCodeIsIgnored(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	o := screentest.VietnameseOptions(1)
-	o.QRCodeTarget = shell.QRCodeTarget{MeetingID: "gone", Person: "gone"}
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := openSignIn(r, apptest.Phone, withSeatCode("gone", "gone"))
+		w.ExpectText(i18n.T("signin.choose_name"))
 
-	s := screentest.New(t, f, o, screentest.PhoneSize)
-	if in, ok := s.TopView().(*signInPage); !ok || in.selectedPersonID != "" {
-		t.Errorf("wrong person preselected: %+v", s.TopView())
-	}
-
-	f.CurrentSignInStage = device.StageSignedIn
-	f.MeetingsView = agenda.MeetingsView{AutoOpenID: "m"}
-	f.MeetingView = screentest.FakeWithAttendance(false).MeetingView
-	s.Update()
-	if at, ok := s.TopView().(*agendascreen.Page); !ok || at.MeetingID != "m" {
-		t.Errorf("top view = %+v", s.TopView())
-	}
+		openPINPad(w, memberName)
+		enterPIN(w, servertest.PIN)
+		expectMeeting(w, apptest.MeetingTitle)
+	})
 }

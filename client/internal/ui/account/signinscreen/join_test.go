@@ -1,66 +1,112 @@
-package signinscreen
+package signinscreen_test
 
 import (
+	"net/netip"
+	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/shared/discovery"
+	"phonghop/shared/keypin"
 )
 
-func TestRoomWithChangedServerKeyIsNotReady(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
-	f.RoomsView.Rooms = f.RoomsView.Rooms[:1]
-	f.RoomsView.Rooms[0].KeyMismatch = true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText(i18n.T("join.was_other_key")) || s.ShowsText(i18n.T("join.answers")) {
-		t.Error("the changed key is not shown")
-	}
+const roomName = "Phòng họp số 1"
+
+// announcements stands in for multicast DNS.
+type announcements []discovery.Room
+
+func (a announcements) Rooms() []discovery.Room { return a }
+func (announcements) Updates() <-chan struct{}  { return nil }
+func (announcements) Stop()                     {}
+
+func enterAddress(w *apptest.Window, address string) {
+	w.T.Helper()
+	w.Fill(i18n.T("join.address"), address)
+	w.Tap(i18n.T("join.enter"))
+}
+
+// openRememberedRoom shows the room list of a device that has been in the room.
+func openRememberedRoom(r *apptest.Room) *apptest.Window {
+	w := openSignIn(r)
+	w.Tap(i18n.T("join.rooms"))
+	return w
+}
+
+func TestAnnouncedRoomOpensWithOneTap(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		announce := func(id, name, address string, status discovery.Status) discovery.Room {
+			service := discovery.Service{ID: id, Name: name, Fingerprint: r.Fingerprint}
+			return discovery.Room{Service: service, Status: status, Addr: netip.MustParseAddrPort(address)}
+		}
+		found := announcements{
+			announce(r.ID, roomName, strings.TrimPrefix(r.URL, "https://"), discovery.Reachable),
+			announce("b", longWord, "[2001:db8:ffff:ffff:ffff:ffff:ffff:ffff]:8443", discovery.Unreachable),
+			announce("c", longWord, "192.168.1.12:8443", discovery.Checking),
+			announce("d", longName, "192.168.1.13:8443", discovery.Reachable),
+		}
+
+		impostor := announce(r.ID, "Hội trường", "192.168.1.14:8443", discovery.Reachable)
+		impostor.Fingerprint = keypin.Fingerprint{}
+		found = append(found, impostor)
+
+		w := r.Show(r.NewDevice(func(o *device.Options) {
+			o.FindRooms = func(discovery.RoomProbeFunc) device.RoomFinder { return found }
+		}))
+		w.Tap(roomName)
+		w.ExpectText(r.Fingerprint.ShortCode())
+		w.Tap(i18n.T("join.fingerprint_same"))
+		w.Tap(i18n.T("join.rooms"))
+
+		w.CheckLayouts("join", func() {})
+		w.ExpectText(i18n.T("join.answers"), i18n.T("join.silent"), i18n.T("join.was_other_key"), "192.168.1.12:8443")
+	})
 }
 
 func TestManualAddressEntry(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageRoomList, CommandErr: device.NewError("invalid_address")}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	j := s.TopView().(*joinPage)
-	j.address.SetText("khong phai")
-	s.Tap(i18n.T("join.enter"))
-	if !s.ShowsText(i18n.T("join.address_bad")) {
-		t.Error("an invalid address shows no error")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Show(r.NewDevice(nil))
+		enterAddress(w, "khong phai")
+		w.ExpectText(i18n.T("join.address_bad"))
 
-	f.CommandErr = nil
-	j.address.SetText("192.168.1.10")
-	s.Tap(i18n.T("join.enter"))
-	s.ExpectCommands("address khong phai", "address 192.168.1.10")
-	f.RoomsView.Searching = true
-	s.Update()
-	if j.address.Text() != "192.168.1.10" {
-		t.Error("the typed address is lost when the list changes")
-	}
+		enterAddress(w, "192.168.1.99")
+		w.ExpectText(i18n.Refusal(session.CodeNetwork))
+		if got := w.Field(i18n.T("join.address")).Text(); got != "192.168.1.99" {
+			r.T.Errorf("after a redraw the address is %q", got)
+		}
+		w.CheckLayouts("join-none", func() {})
+
+		enterAddress(w, "192.168.1.10")
+		expectStage(w, device.StageSignIn)
+	})
 }
 
 func TestChangedServerKeyShowsWarning(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap("Phòng họp A - Trụ sở Ủy ban nhân dân")
-	f.RoomsView.ErrorCode = session.CodeKeyChanged
-	s.Update()
-	if !s.ShowsText(i18n.T("join.key_changed_title")) || s.ShowsText("Hội trường Thống Nhất") {
-		t.Fatal("a changed key does not show the warning page")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		const probeInterval = 5 * time.Second
+		w := openRememberedRoom(r)
+		r.Wait(probeInterval)
+		w.ExpectText(i18n.T("join.answers"))
 
-	s.Tap(i18n.T("join.forget"))
-	s.ExpectCommands("choose a")
-	if s.Window.Canvas().Overlays().Top() == nil {
-		t.Fatal("forgetting a key needs no confirmation")
-	}
+		r.ReplaceServerKey()
+		r.Wait(probeInterval)
+		w.ExpectText(i18n.T("join.was_other_key"))
+		w.ExpectNoText(i18n.T("join.answers"))
 
-	s.PressKey(fyne.KeyEscape)
-	s.Tap(i18n.T("join.other_room"))
-	if !s.ShowsText(i18n.T("join.title")) {
-		t.Error("the warning does not lead back to the room list")
-	}
+		w.Tap(roomName)
+		w.CheckLayouts("join-changed", func() {})
+		w.ExpectText(i18n.T("join.key_changed_title"))
+		w.ExpectNoText(roomName)
+
+		w.Tap(i18n.T("join.forget"))
+		w.ExpectText(i18n.T("join.forget_ask"))
+		w.PressKey(fyne.KeyEscape)
+		w.Tap(i18n.T("join.other_room"))
+		w.ExpectText(i18n.T("join.title"), roomName)
+	})
 }

@@ -1,160 +1,263 @@
-package signinscreen
+package signinscreen_test
 
 import (
+	"fmt"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/uitest/screentest"
-	"phonghop/shared/domain/meeting"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
-// A projector account stays signed in after a restart, also on a device that people share.
-func TestProjectorAccountStaysSignedIn(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	in := s.TopView().(*signInPage)
-	for _, p := range []struct {
-		who    meeting.PersonID
-		shared bool
-	}{{"hoa", true}, {"big", false}, {"hoa", true}} {
-		in.selectPerson(p.who)
-		if (in.deviceUsage() == device.UsageShared) != p.shared {
-			t.Errorf("%s: usage %q", p.who, in.deviceUsage())
-		}
+const (
+	memberName    = "Phạm Văn Bình"
+	projectorName = "Màn hình chung"
+	wrongPIN      = "204060"
+)
+
+// The longest texts that the domain allows.
+var (
+	longName  = strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
+	longWord  = strings.Repeat("ượng", roster.MaxName/4)
+	longTitle = strings.TrimSpace(strings.Repeat("Phó Trưởng ban Ban Chỉ đạo chuyển đổi số ", 4))
+)
+
+// scanRoomCode enters the room with its QR code, which includes the server's key.
+func scanRoomCode(w *apptest.Window) {
+	w.Act(func() { w.Must(w.Controller.Device.JoinRoomAtAddress(w.URL + "/join?fp=" + w.Fingerprint.String())) })
+}
+
+// openSignIn shows the first step of the sign-in on a new device.
+func openSignIn(r *apptest.Room, options ...apptest.Option) *apptest.Window {
+	w := r.Show(r.NewDevice(nil), options...)
+	scanRoomCode(w)
+	return w
+}
+
+// openPINPad chooses a person on a personal device that nobody has used yet.
+func openPINPad(w *apptest.Window, name string) {
+	w.T.Helper()
+	w.Tap(name)
+	w.Tap(i18n.T("signin.own"))
+}
+
+func enterPIN(w *apptest.Window, pin string) {
+	w.Type(pin)
+	w.PressKey(fyne.KeyReturn)
+}
+
+func expectStage(w *apptest.Window, want device.SignInStage) {
+	w.T.Helper()
+	if got := w.Shell.Stage(); got != want {
+		w.T.Fatalf("the stage is %q, want %q; the window shows %q", got, want, w.Texts())
 	}
 }
 
-func TestLockoutMessageClearsAfterWait(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.LastSignedInPerson = "hoa"
-	f.SignInView.ErrorCode = "too_many_attempts"
-	f.SignInView.RetryAllowedAt = time.Now().Add(40 * time.Second)
-
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText("Nhập sai mã PIN nhiều lần. Chờ ") || s.ShowsText(i18n.Refusal("too_many_attempts")) {
-		t.Error("the lockout is not explained")
-	}
-
-	f.SignInView.RetryAllowedAt = time.Now().Add(-time.Second)
-	s.Update()
-	if s.ShowsText("Nhập sai mã PIN nhiều lần") ||
-		s.ShowsText(i18n.Refusal("too_many_attempts")) ||
-		!s.ShowsText(i18n.T("signin.pin_prompt")) {
-		t.Error("the lockout message remains after the wait")
-	}
+func triedToSignIn(r *apptest.Room) bool {
+	return slices.Contains(r.TakeRequests(), "POST /v1/sessions")
 }
 
 func TestFirstSignInVerifiesFingerprint(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.IsFirstVisit = true
-	f.SignInView.KeyCode = "KH7Q-2M4T-XW9P"
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Show(r.NewDevice(nil))
+		enterAddress(w, r.URL)
+		w.CheckLayouts("code", func() {})
+		w.ExpectText(r.Fingerprint.ShortCode())
+		w.ExpectNoText(memberName)
 
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText("KH7Q-2M4T-XW9P") || s.ShowsText(i18n.T("signin.choose_name")) {
-		t.Fatal("names are shown before the fingerprint is verified")
-	}
+		w.Tap(i18n.T("join.fingerprint_differs"))
+		expectStage(w, device.StageRoomList)
 
-	s.Tap(i18n.T("join.fingerprint_differs"))
-	s.ExpectCommands("leave room")
-	s.Tap(i18n.T("join.fingerprint_same"))
-	s.ExpectCommands("confirm code")
+		enterAddress(w, r.URL)
+		w.Tap(i18n.T("join.fingerprint_same"))
+		w.ExpectSnapshot("names-vi")
+	})
 }
 
 func TestSignInNameSearch(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	v := s.TopView().(*signInPage)
-	for _, c := range []struct {
-		typed string
-		found bool
-	}{
-		{"", true},
-		{"hoa", true},
-		{"dang thi", true},
-		{"ĐẶNG", true},
-		{"thi dang", true},
-		{"pho chu tich", true},
-		{"oa", false},
-		{"hoa nam", false},
-		{"  hòa  ", true},
-		{"hoa", true},
-		{"hỏa", false},
-	} {
-		v.searchField.SetText(c.typed)
-		if s.ShowsText(screentest.SampleUser.Name) != c.found {
-			t.Errorf("%q finds %s: %t, want %t", c.typed, screentest.SampleUser.Name, !c.found, c.found)
+	apptest.Run(t, func(r *apptest.Room) {
+		const name = "Đặng Thị Hòa"
+		r.AddPerson(roster.Person{ID: "hoa", Name: name, Position: "Phó Chủ tịch"})
+		w := openSignIn(r)
+
+		for typed, isFound := range map[string]bool{
+			"":             true,
+			"hoa":          true,
+			"dang thi":     true,
+			"ĐẶNG":         true,
+			"thi dang":     true,
+			"pho chu tich": true,
+			"  hòa  ":      true,
+			"oa":           false,
+			"hoa nam":      false,
+			"hỏa":          false,
+		} {
+			w.Act(func() { apptest.FindAll[*input.TextField](w)[0].SetText(typed) })
+			if w.Shows(name) != isFound {
+				r.T.Errorf("%q finds the name: %t", typed, !isFound)
+			}
 		}
-	}
-}
-
-func TestPINByKeyboard(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap("Đặng Thị Hòa")
-
-	typePIN := func() {
-		for _, r := range "204060" {
-			s.Window.Canvas().OnTypedRune()(r)
-		}
-		s.PressKey(fyne.KeyReturn)
-	}
-
-	typePIN()
-	s.ExpectCommands("sign in hoa 204060 true")
-	f.SignInView.ErrorCode = "wrong_pin"
-	f.SignInView.RetryAllowedAt = time.Now().Add(30 * time.Second)
-	s.Update()
-	if !s.ShowsText(i18n.Refusal("wrong_pin")) {
-		t.Error("a wrong PIN shows no error")
-	}
-
-	typePIN()
-	s.ExpectCommands()
-	f.SignInView.RetryAllowedAt = time.Time{}
-	s.Update()
-	typePIN()
-	s.ExpectCommands("sign in hoa 204060 true")
-	s.PressKey(fyne.KeyEscape)
-	if !s.ShowsText(i18n.T("signin.choose_name")) {
-		t.Error("Escape does not lead back to the names")
-	}
-
-	s.PressKey(fyne.KeyEscape)
-	s.ExpectCommands("leave room")
+	})
 }
 
 func TestSignInListIsBounded(t *testing.T) {
-	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn}
-	for i := range 5000 {
-		f.SignInView.People = append(f.SignInView.People, device.PersonRow{ID: meeting.PersonID(rune('a' + i%26)), Name: "Nguyễn Văn An"})
-	}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText(i18n.N("signin.more_names", 5000-maxNamesListed)) {
-		t.Error("the number of unlisted names is not shown")
-	}
+	apptest.Run(t, func(r *apptest.Room) {
+		for i := len(r.Roster().People); i < 100; i++ {
+			person := roster.Person{ID: roster.PersonID(fmt.Sprint("p", i)), Kind: roster.KindPerson, Name: fmt.Sprint("Nguyễn Văn An ", i)}
+			r.ChangeRoster(roster.SetPerson{Person: person})
+		}
+
+		w := openSignIn(r)
+		w.ExpectText(i18n.N("signin.more_names", 20))
+		if n := len(apptest.FindAll[*widget.Card](w)); n != 80 {
+			r.T.Errorf("%d names are listed", n)
+		}
+	})
+}
+
+func TestProjectorModeListsOnlyProjectorAccounts(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openSignIn(r, func(s *apptest.Setup) { s.ShowProjectorView = true })
+		w.ExpectText(projectorName)
+		w.ExpectNoText(memberName)
+	})
+}
+
+func TestEscapeLeadsBackToTheNamesAndTheRooms(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openSignIn(r)
+		openPINPad(w, memberName)
+		w.PressKey(fyne.KeyEscape)
+		w.ExpectText(i18n.T("signin.choose_name"))
+
+		w.PressKey(fyne.KeyEscape)
+		expectStage(w, device.StageRoomList)
+	})
+}
+
+func TestWrongPINsLockThePadForAWhile(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openSignIn(r)
+		openPINPad(w, memberName)
+		lockout := func() time.Duration { return time.Until(w.Controller.Device.SignIn().RetryAllowedAt) }
+
+		enterPIN(w, wrongPIN)
+		w.ExpectText(i18n.Refusal(protocol.CodeWrongPIN))
+
+		for attempt := 0; attempt < 12 && lockout() < 10*time.Second; attempt++ {
+			r.Wait(max(lockout(), 0))
+			enterPIN(w, wrongPIN)
+		}
+		w.ExpectText("Nhập sai mã PIN nhiều lần. Chờ ")
+		w.ExpectNoText(i18n.Refusal(protocol.CodeTooManyAttempts))
+
+		r.TakeRequests()
+		enterPIN(w, servertest.PIN)
+		if triedToSignIn(r) {
+			r.T.Fatal("the pad accepts a PIN during the lockout")
+		}
+
+		r.Wait(lockout() + time.Second)
+		w.ExpectText(i18n.T("signin.pin_prompt"))
+		w.ExpectNoText("Nhập sai mã PIN nhiều lần", i18n.Refusal(protocol.CodeTooManyAttempts))
+
+		enterPIN(w, servertest.PIN)
+		expectStage(w, device.StageSignedIn)
+	})
+}
+
+func TestBlockedAccountIsExplained(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openSignIn(r)
+		openPINPad(w, memberName)
+		for i := range 40 {
+			attacker := protocol.Device{ID: fmt.Sprint("d", i)}
+			_, _, _ = r.Services().Accounts.SignIn(r.T.Context(), apptest.Member, wrongPIN, attacker, "10.0.0.1")
+		}
+
+		enterPIN(w, servertest.PIN)
+		w.CheckLayouts("pin-blocked", func() { openPINPad(w, memberName) })
+		w.ExpectText(i18n.Refusal(protocol.SignInBlocked))
+	})
 }
 
 func TestDeviceUsageIsAskedOnlyUntilItIsRemembered(t *testing.T) {
-	for remembered, want := range map[device.Usage]string{"": "false", device.UsagePersonal: "false", device.UsageShared: "true"} {
-		f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-		f.SignInView.Usage = remembered
-		t.Run(string(remembered), func(t *testing.T) {
-			s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
-			s.Tap(screentest.SampleUser.Name)
-			if asks := s.ShowsText(i18n.T("signin.usage_ask")); asks != (remembered == "") {
-				t.Fatalf("the question is shown: %t", asks)
-			} else if asks {
-				s.AssertScreenshot("usage-vi-phone")
-				s.Tap(i18n.T("signin.own"))
-			}
+	for answerKey, want := range map[string]device.Usage{"signin.own": device.UsagePersonal, "signin.shared": device.UsageShared} {
+		t.Run(string(want), func(t *testing.T) {
+			apptest.Run(t, func(r *apptest.Room) {
+				w := openSignIn(r, apptest.Phone)
+				w.Tap(memberName)
+				w.ExpectText(i18n.T("signin.usage_ask"))
+				w.Tap(i18n.T(answerKey))
+				enterPIN(w, servertest.PIN)
 
-			s.TypeText("204060")
-			s.PressKey(fyne.KeyReturn)
-			s.ExpectCommands("sign in hoa 204060 " + want)
+				w.Act(w.Controller.Device.SignOut)
+				if want == device.UsageShared { // a personal device preselects its owner
+					w.Tap(memberName)
+				}
+				w.ExpectNoText(i18n.T("signin.usage_ask"))
+
+				enterPIN(w, servertest.PIN)
+				expectStage(w, device.StageSignedIn)
+				if got := w.Controller.Device.SignIn().Usage; got != want {
+					r.T.Errorf("the device is used as %q", got)
+				}
+			})
 		})
 	}
+}
+
+// On a device that people share, only a projector's sign-in survives a restart.
+func TestProjectorAccountStaysSignedIn(t *testing.T) {
+	for name, staysSignedIn := range map[string]bool{projectorName: true, memberName: false} {
+		t.Run(name, func(t *testing.T) {
+			apptest.Run(t, func(r *apptest.Room) {
+				folder := r.T.TempDir()
+				onSameTablet := func(o *device.Options) { o.CacheDir = folder }
+				c := r.NewDevice(onSameTablet)
+				r.SignInOn(c, apptest.Guest, true)
+				c.Device.SignOut()
+
+				w := r.Show(c)
+				w.Tap(projectorName) // looking at it must not change the answer for a person
+				w.Tap(i18n.T("signin.not_me"))
+				w.Tap(name)
+				enterPIN(w, servertest.PIN)
+				expectStage(w, device.StageSignedIn)
+
+				c.Device.Close()
+				w = r.Show(r.NewDevice(onSameTablet))
+				if got := w.Shell.Stage(); (got == device.StageSignedIn) != staysSignedIn {
+					r.T.Errorf("after a restart the stage is %q", got)
+				}
+			})
+		})
+	}
+}
+
+func TestLayoutsWithLongNames(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.ChangeRoster(roster.SetRoomName{Name: longName})
+		r.AddPerson(roster.Person{ID: "long", Name: longName, Position: longTitle, Unit: longWord, Order: 1})
+		r.AddPerson(roster.Person{ID: "word", Name: longWord, Order: 1})
+
+		w := openSignIn(r)
+		w.CheckLayouts("names", func() {})
+		w.CheckLayouts("usage", func() { w.Tap(longName) })
+
+		w.Tap(i18n.T("signin.own"))
+		enterPIN(w, wrongPIN)
+		w.CheckLayouts("pin-wrong", func() { openPINPad(w, longName) })
+		w.ExpectText(i18n.Refusal(protocol.CodeWrongPIN))
+	})
 }

@@ -1,31 +1,34 @@
-package signinscreen
+package signinscreen_test
 
 import (
 	"testing"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/shared/protocol"
 )
 
 func TestOutdatedAppShowsDownloadPage(t *testing.T) {
-	const page = "https://192.168.1.10:8443/join"
-	signedIn := screentest.SignedInFake()
-	signedIn.MeetingsView.Status = agenda.Status{ConnState: session.ConnEnded, EndErrorCode: session.CodeClientTooOld, UpdateURL: page}
-
-	for name, f := range map[string]*screentest.Fake{
-		"room list": {
-			CurrentSignInStage: device.StageRoomList,
-			RoomsView:          device.RoomsView{ErrorCode: session.CodeClientTooOld, UpdateURL: page},
-		},
-		"sign-in":   {CurrentSignInStage: device.StageSignIn, SignInView: device.SignInView{RoomName: "Phòng họp A", UpdateURL: page}},
-		"signed in": signedIn,
-	} {
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-		if !s.ShowsText(i18n.T("update.where", page)) || !s.ShowsText(i18n.T("update.open")) {
-			t.Errorf("%s: the download page is not shown", name)
+	apptest.Run(t, func(r *apptest.Room) {
+		expectDownloadPage := func(w *apptest.Window, stage device.SignInStage) {
+			r.T.Helper()
+			expectStage(w, stage)
+			w.ExpectText(i18n.T("update.where", r.URL+"/join"), i18n.T("update.open"))
 		}
-	}
+
+		apptest.Amend(r, protocol.GetRoom, func(info *protocol.RoomInfo) { info.Program = "phonghop-server v1.1.0" })
+		w := r.Show(r.NewDevice(func(o *device.Options) { o.ClientVersion = "phonghop v1.0.0" }))
+		scanRoomCode(w)
+		expectDownloadPage(w, device.StageSignIn)
+
+		w = r.Open(apptest.Member)
+		r.Disconnect()
+		r.Intercept(protocol.OpenSocket, apptest.RefuseProtocolVersion)
+		r.Reconnect()
+		expectDownloadPage(w, device.StageSignedIn)
+
+		apptest.Amend(r, protocol.GetRoom, func(info *protocol.RoomInfo) { info.Protocol++ })
+		expectDownloadPage(openSignIn(r), device.StageRoomList)
+	})
 }
