@@ -1,53 +1,59 @@
-package homescreen
+package homescreen_test
 
 import (
-	"slices"
-	"strings"
 	"testing"
 	"time"
 
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/kit/clock"
-	"phonghop/client/internal/ui/uitest/screentest"
-	"phonghop/shared/datefmt"
-	"phonghop/shared/protocol"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/shared/domain/roster"
 )
 
-func TestClockPrompt(t *testing.T) { // [E13] [E16]
-	f := screentest.SignedInFake()
-	f.MeetingsView.Maintenance.Clock = agenda.ClockAlert{Problem: protocol.ClockDisputed, Offset: 7 * time.Hour}
+const (
+	useDeviceTime = "Dùng giờ thiết bị"
+	useRoomTime   = "Giờ phòng họp đúng"
+)
 
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText("Đề nghị báo quản trị viên") || s.ShowsText("Dùng giờ thiết bị") {
-		t.Error("a secretary is not sent to the administrator")
-	}
+// restartSevenHoursAhead restarts the server with a wrong system clock and no time server.
+func restartSevenHoursAhead(r *apptest.Room) {
+	r.Stop()
+	r.SetSystemClockError(7 * time.Hour)
+	r.Start()
+}
 
-	f.MeetingsView.CanAdminister = true
-	s.Update()
-	s.AssertScreenshot("clock-in-doubt")
-	if !s.ShowsText(datefmt.TimeAndDate(clock.Now().Add(7 * time.Hour).Local())) {
-		t.Error("the room's time is not shown")
-	}
+func TestClockPromptSendsASecretaryToTheAdministrator(t *testing.T) { // [E13] [E16]
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.AddPerson(roster.Person{ID: "clerk", Name: "Vũ Thu Hà", Roles: roster.RoleList(roster.Secretary)})
+		restartSevenHoursAhead(r)
 
-	for i, label := range []string{"Dùng giờ thiết bị", "Giờ phòng họp đúng"} {
-		before := len(f.RecordedCommands)
-		chosen := clock.Now().Add(time.Duration(7*i) * time.Hour)
-		s.Tap(label)
-		if len(f.RecordedCommands) > before || !s.DialogShowsText("có đúng là "+datefmt.TimeAndDate(chosen.Local())) {
-			t.Fatalf("%q does not ask first, with its time", label)
-		}
-		s.TapDialogButton("Đúng")
-	}
+		w := r.Open("clerk")
+		w.ExpectText("Đề nghị báo quản trị viên")
+		w.ExpectNoText(useDeviceTime)
+	})
+}
 
-	sent := slices.DeleteFunc(slices.Clone(f.RecordedCommands), func(c string) bool { return !strings.HasPrefix(c, "PUT /v1/clock") })
-	want := []string{"PUT /v1/clock {Now:" + clock.Now().UTC().Format("2006-01-02T15:04") + "}", "PUT /v1/clock {}"}
-	if !slices.Equal(sent, want) {
-		t.Errorf("sent %q, want %q", sent, want)
-	}
+func TestAdministratorChoosesTheTimeAfterAQuestion(t *testing.T) { // [E13] [E16]
+	for label, chosen := range map[string]string{useDeviceTime: "08:00", useRoomTime: "15:00"} {
+		t.Run(label, func(t *testing.T) {
+			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+				restartSevenHoursAhead(r)
+				roomClock := r.Services().Clock
+				w := r.Open(apptest.Secretary)
+				w.ExpectText("Phòng họp: 15:00", "Thiết bị này: 08:00")
 
-	f.MeetingsView.Maintenance.Clock.Problem = protocol.ClockSystemDiffers
-	s.Update()
-	if s.ShowsText("Giờ phòng họp đúng") {
-		t.Error("a mere warning interrupts the work")
+				w.Tap(label)
+				w.ExpectText("có đúng là " + chosen)
+				if !roomClock.IsInDoubt() {
+					r.T.Fatal("the clock was set before the answer")
+				}
+
+				w.Tap("Đúng")
+				if got := roomClock.Now().Local().Format("15:04"); got != chosen || roomClock.IsInDoubt() {
+					r.T.Errorf("the room's time is %s; in doubt: %t", got, roomClock.IsInDoubt())
+				}
+
+				r.Wait(5 * time.Second)
+				w.ExpectNoText(useRoomTime) // a system clock that is still wrong is only a warning
+			})
+		})
 	}
 }

@@ -1,175 +1,253 @@
-package homescreen
+package homescreen_test
 
 import (
+	"net/http"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
-// If the meeting list is empty and the user may create meetings, the screen explains how to create one. It does not
-// tell that user to wait for an invitation.
-func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.MeetingsView = agenda.MeetingsView{
-		Status:    agenda.Status{ConnState: session.ConnLive},
-		Me:        screentest.SampleUser,
-		Loaded:    true,
-		CanCreate: true,
-	}
+const budgetDocument = "Tờ trình về dự toán ngân sách năm 2027"
 
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText(i18n.T("meetings.none_prepare")) || s.ShowsText(i18n.T("meetings.none_help")) {
-		t.Error("a secretary is told to wait for an invitation")
-	}
+// openHome shows home, also if a sitting has opened by itself.
+func openHome(r *apptest.Room, person meeting.PersonID, options ...apptest.Option) *apptest.Window {
+	w := r.Open(person, options...)
+	w.OpenPlace(shell.PlaceHome)
+	return w
+}
 
-	f.MeetingsView.CanCreate = false
-	s.Update()
-	if !s.ShowsText(i18n.T("meetings.none_help")) {
-		t.Error("a delegate is not told to wait for an invitation")
+// expectPage fails the test unless the title of the page contains text.
+func expectPage(w *apptest.Window, text string) {
+	w.T.Helper()
+	if title := w.Shell.TopView().Title(); !strings.Contains(title, text) {
+		w.T.Errorf("the page is %q, want %q; it shows %q", title, text, w.Texts())
 	}
 }
 
-func TestStatisticsAreOfferedToChairsAndSecretaries(t *testing.T) {
-	for role, want := range map[meeting.Role]bool{meeting.Chair: true, meeting.Secretary: true, meeting.Guest: false} {
-		f := screentest.SignedInFake()
-		options := screentest.VietnameseOptions(1)
-		f.MeetingsView = agenda.MeetingsView{
-			Me:     screentest.SampleUser,
-			Loaded: true,
-			Past:   []agenda.MeetingRow{{ID: "m", Title: "Phiên họp", PhaseKey: "phase.closed", Roles: []meeting.Role{role}}},
-		}
+// describe changes the general information of the sample meeting.
+func describe(r *apptest.Room, change func(*meeting.Description)) {
+	d := r.State().Description
+	change(&d)
+	r.Do(apptest.Secretary, meeting.Describe{Description: d})
+}
 
-		options.Consoles.Statistics = func(shell.NavigationCallbacks) shell.Console { return nil }
-		if got := screentest.New(t, f, options, screentest.TabletSize).OpenPlace("statistics"); got != want {
-			t.Errorf("%s: the button is shown: %v", role, got)
-		}
+// inDays describes a meeting of two hours, some days after the start of the test.
+func inDays(days int, title string) meeting.Description {
+	starts := apptest.StartTime.AddDate(0, 0, days)
+	return meeting.Description{Title: title, Place: "Phòng họp A", Starts: starts, Ends: starts.Add(2 * time.Hour)}
+}
 
-		f.MeetingsView.Me.Roles = roster.RoleList(roster.Leader)
-		if !screentest.New(t, f, options, screentest.TabletSize).OpenPlace("statistics") {
-			t.Error("a leader of the office has no statistics")
+// closeSampleMeeting holds the sample meeting, with an approved conclusion.
+func closeSampleMeeting(r *apptest.Room) {
+	r.OpenSitting()
+	r.Do(apptest.Secretary, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: "Thống nhất dự toán."})
+	r.Do(apptest.Chair,
+		meeting.ApproveConclusion{Item: apptest.BudgetItem, Number: 1},
+		meeting.SetItemState{Item: apptest.BudgetItem, To: meeting.Done},
+		meeting.Close{},
+	)
+}
+
+func isCover(e uitest.Element) bool { return e.Kind == "cover.view" }
+
+func countCovers(w *apptest.Window) int {
+	return len(slices.DeleteFunc(uitest.VisibleElements(w.Canvas), func(e uitest.Element) bool { return !isCover(e) }))
+}
+
+func TestEmptyListTellsASecretaryToCreateAMeetingAndOthersToWait(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.Open(apptest.Member).ExpectText(i18n.T("meetings.none_help"))
+
+		w := r.Open(apptest.Secretary)
+		w.CheckLayouts("home-empty", func() {})
+		w.ExpectText(i18n.T("meetings.none_prepare"))
+		w.ExpectNoText(i18n.T("meetings.none_help"))
+	})
+}
+
+func TestStatisticsAreOfferedToChairsSecretariesAndLeaders(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.AddPerson(roster.Person{ID: "leader", Name: "Ngô Quang Huy", Roles: roster.RoleList(roster.Leader)})
+		r.AddPerson(roster.Person{ID: "clerk", Name: "Vũ Thu Hà"})
+		r.HoldOtherMeeting("past", inDays(-1, "Giao ban"),
+			meeting.SetParticipant{Participant: meeting.Participant{Person: "clerk", Roles: []meeting.Role{meeting.Secretary}}},
+		)
+
+		for person, want := range map[meeting.PersonID]bool{apptest.Chair: true, "clerk": true, "leader": true, apptest.Member: false} {
+			if got := r.Open(person).Shows(i18n.T("stats.title")); got != want {
+				r.T.Errorf("%s is offered the statistics: %t", person, got)
+			}
 		}
-	}
+	})
 }
 
 func TestNoButtonIsOfferedWhileTheListIsLoading(t *testing.T) {
-	for state, isOffline := range map[session.ConnState]bool{session.ConnConnecting: false, session.ConnOffline: true} {
-		f := screentest.SignedInFake()
-		f.MeetingsView = agenda.MeetingsView{Status: agenda.Status{ConnState: state}, CanCreate: true}
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-		if s.ShowsText(i18n.T("meetings.offline_help")) != isOffline || len(screentest.FindAll[*widget.Button](s)) != 1 {
-			t.Errorf("%s: want the reason, and no button except the search", state)
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.Intercept(protocol.ListMeetings, apptest.Reply(http.StatusServiceUnavailable, protocol.Problem{Code: protocol.CodeUnavailable}))
+		w := r.Open(apptest.Secretary)
+		expectOnlyTheSearch := func(reasonKey string) {
+			r.T.Helper()
+			if !w.Shows(i18n.T(reasonKey)) || len(apptest.FindAll[*widget.Button](w)) != 1 {
+				r.T.Errorf("want the reason, and no button except the search: %q", w.Texts())
+			}
 		}
-	}
+
+		expectOnlyTheSearch("common.loading")
+		r.Disconnect()
+		expectOnlyTheSearch("meetings.offline_help")
+	})
 }
 
 // The test taps by position, so that a control outside the window or below another one fails it.
 func TestMeetingAndDocumentNeedNoScrolling(t *testing.T) {
-	for _, size := range uitest.ReferenceSizes {
-		f := screentest.FakeWithNewDocuments()
-		f.MeetingsView.Upcoming[0].Title = screentest.LongTitle
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		longTitle := strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10))
+		r.DraftMeeting()
+		describe(r, func(d *meeting.Description) { d.Title = longTitle })
+		r.Do(apptest.Secretary, meeting.Publish{})
+		w := r.Open(apptest.Member)
 
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
-		for want, isTarget := range map[string]func(uitest.Element) bool{
-			"*agendascreen.Page": func(e uitest.Element) bool { return e.Text == i18n.T("home.open_documents") },
-			"*readerscreen.Page": func(e uitest.Element) bool { return e.Kind == "cover.view" },
-		} {
-			s.OpenPlace(shell.PlaceHome)
-			all := uitest.VisibleElements(s.Window.Canvas())
-			if at := slices.IndexFunc(all, isTarget); at >= 0 {
-				test.TapCanvas(s.Window.Canvas(), fyne.NewPos(float32(all[at].X+all[at].W/2), float32(all[at].Y+all[at].H-2)))
-			}
-			if s.TopViewTypeName() != want {
-				t.Errorf("%v: one tap opens %T, want %s", size, s.TopView(), want)
+		for _, size := range uitest.ReferenceSizes {
+			w.Resize(size.Width, size.Height)
+			for title, isTarget := range map[string]func(uitest.Element) bool{
+				longTitle:                  func(e uitest.Element) bool { return e.Text == i18n.T("home.open_documents") },
+				"Báo cáo kinh tế - xã hội": isCover,
+			} {
+				w.OpenPlace(shell.PlaceHome)
+				all := uitest.VisibleElements(w.Canvas)
+				if at := slices.IndexFunc(all, isTarget); at >= 0 {
+					e := all[at]
+					w.Act(func() { test.TapCanvas(w.Canvas, fyne.NewPos(float32(e.X+e.W/2), float32(e.Y+e.H-2))) })
+				}
+				expectPage(w, title)
 			}
 		}
-	}
+	})
 }
 
 func TestWithdrawnDocumentsHaveNoCover(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.MeetingView.Items = f.MeetingView.Items[1:2]
-	f.MeetingView.Items[0].Documents[0].IsErased = true
-	f.MeetingView.Items[0].Documents[1].WithheldCode = protocol.CodeRecalled
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if m := s.TopView().(*Page).data.Next; len(m.Covers)+m.DocumentCount > 0 {
-		t.Errorf("%+v", m)
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		r.Do(apptest.Secretary, meeting.SetDocumentHandling{
+			Item:     apptest.ReportItem,
+			Document: apptest.Report,
+			Handling: meeting.Handling{Recall: meeting.RecallAfterItem},
+		})
+		hash := r.State().Contents[apptest.BudgetItem].Documents[1].LatestVersion().Hash
+		apptest.Fetch(r, apptest.Secretary, protocol.RequestErasure.With(protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 1}, hash))
+
+		w := openHome(r, apptest.Member)
+		w.ExpectText(i18n.T("home.read", 0, 1))
+		if n := countCovers(w); n != 1 {
+			r.T.Errorf("%d covers, want only that of the third document", n)
+		}
+	})
 }
 
 func TestRestrictedItemHasCoversOnlyWhileCurrent(t *testing.T) {
-	for _, isCurrent := range []bool{false, true} {
-		f := screentest.SignedInFake()
-		f.MeetingView.Items = f.MeetingView.Items[1:2]
-		f.MeetingView.Items[0].Restricted = true
-		f.MeetingView.Items[0].IsCurrent = isCurrent
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-		if n := len(s.TopView().(*Page).data.Next.Covers); (n > 0) != isCurrent {
-			t.Errorf("current: %t, %d covers", isCurrent, n)
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		r.Do(apptest.Secretary,
+			meeting.RemoveDocument{Item: apptest.BudgetItem, Document: apptest.BudgetAnnex},
+			r.NewDocument(apptest.RestrictedItem, "staff", "Tờ trình nhân sự", 1),
+		)
+		w := openHome(r, apptest.ViceChair)
+		if n := countCovers(w); n != 2 {
+			r.T.Errorf("%d covers, want 2", n)
 		}
-	}
+
+		r.Do(apptest.Chair,
+			meeting.SetItemState{Item: apptest.BudgetItem, To: meeting.Done},
+			meeting.SetItemState{Item: apptest.RestrictedItem, To: meeting.Running},
+		)
+		if n := countCovers(w); n != 3 {
+			r.T.Errorf("%d covers while the item is current, want 3", n)
+		}
+	})
+}
+
+func setHonorific(r *apptest.Room, id meeting.PersonID, honorific roster.Honorific) {
+	person := r.Roster().People[id]
+	person.Honorific = honorific
+	r.ChangeRoster(roster.SetPerson{Person: person})
 }
 
 func TestOnlyAMemberOfACouncilIsGreetedAsADeputy(t *testing.T) {
-	for isMember, want := range map[bool]string{true: "Kính chào đại biểu Đặng", false: "Kính chào bà Đặng"} {
-		f := screentest.SignedInFake()
-		f.MeetingsView.Me.Honorific = roster.Madam
-		f.MeetingView.FormOfAddress = meeting.Deputy
-		f.MeetingView.Me.Member = isMember
-		if !screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText(want) {
-			t.Errorf("no greeting %q", want)
-		}
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		setHonorific(r, apptest.Secretary, roster.Madam)
+		r.PublishMeeting()
+		describe(r, func(d *meeting.Description) { d.Address = meeting.Deputy })
+		r.Open(apptest.Secretary).ExpectText("Kính chào bà Trần Thu Vân")
+
+		w := r.Open(apptest.Member)
+		w.ExpectText("Kính chào đại biểu Phạm Văn Bình")
+
+		r.Do(apptest.Chair, meeting.OpenSitting{}, meeting.Close{})
+		w.OpenPlace(shell.PlaceHome)
+		w.ExpectText("Kính chào")
+		w.ExpectNoText("đồng chí")
+	})
 }
 
-func TestGreeting(t *testing.T) {
-	council := screentest.SignedInFake()
-	last := agenda.MeetingRow{ID: "past", Title: "Kỳ họp thứ tư", Phase: meeting.Closed, FormOfAddress: meeting.Deputy}
-	council.MeetingsView = agenda.MeetingsView{Me: council.MeetingsView.Me, Past: []agenda.MeetingRow{last}}
-	if screentest.New(t, council, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText("đồng chí") {
-		t.Error("after a council's session, the user is greeted as a comrade")
-	}
-
-	for role, want := range map[meeting.Role]string{meeting.Chair: "Kính chào đồng chí Đặng", meeting.Guest: "Kính chào bà Đặng"} {
-		f := screentest.SignedInFake()
-		f.MeetingsView.Me.Honorific = roster.Madam
-		f.MeetingsView.Running[0].Roles = []meeting.Role{role}
-		if !screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText(want) {
-			t.Errorf("%s is not greeted with %q", role, want)
+func TestOnlyAGuestGetsTheRecordedFormOfAddress(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		for _, person := range []meeting.PersonID{apptest.Chair, apptest.Guest, apptest.Reporter} {
+			setHonorific(r, person, roster.Sir)
 		}
-	}
+		r.AddPerson(roster.Person{ID: "visitor", Name: "Đặng Thị Hòa", Honorific: roster.Madam})
+		r.PublishMeeting()
+		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "visitor", WholeMeetingGuest: true}})
 
-	f := screentest.SignedInFake()
-	f.MeetingsView.Me.Honorific = roster.Madam
-	f.MeetingView.Me.WholeMeetingGuest = true
-	if !screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText("Kính chào bà Đặng") {
-		t.Error("a guest of the whole meeting does not get the recorded form of address")
-	}
+		r.Open(apptest.Chair).ExpectText("Kính chào đồng chí Đỗ Khắc Tường")
+		r.Open(apptest.Guest).ExpectText("Kính chào ông Châu Bảo Toàn")
+		r.Open("visitor").ExpectText("Kính chào bà Đặng Thị Hòa")
+	})
 }
 
 func TestEmptyInboxDoesNotContradictTheWaitingBar(t *testing.T) {
-	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Pop()
-	if !s.ShowsText(i18n.T("inbox.none")) {
-		t.Fatal("the inbox is not empty")
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := openHome(r, apptest.Chair)
+		w.CheckLayouts("home-running", func() { w.OpenPlace(shell.PlaceHome) })
+		w.ExpectText(i18n.T("inbox.none"))
 
-	f.ReaderView.Waiting = screentest.SampleWaiting()
-	s.Update()
-	if s.ShowsText(i18n.T("inbox.none")) {
-		t.Error("home says that nothing waits")
-	}
+		r.Do(apptest.Member, meeting.RequestFloor{Item: apptest.BudgetItem, Type: floor.NewPoint})
+		w.ExpectNoText(i18n.T("inbox.none"))
+	})
+}
+
+func TestHomeWithNews(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		r.PublishOtherMeeting("next", inDays(3, "Phiên họp chuyên đề về chuyển đổi số"))
+		r.Do(apptest.Member, meeting.GiveRSVP{Reply: meeting.Coming})
+
+		w := r.Open(apptest.Member)
+		w.Go(route.DocumentInAgenda{Meeting: apptest.MeetingID, Item: apptest.BudgetItem, Document: apptest.Budget})
+		w.PressKey(fyne.KeyRight)
+		r.Wait(10 * time.Second)
+		w.OpenPlace(shell.PlaceHome)
+
+		r.Do(apptest.Secretary,
+			r.NewDocument(apptest.BudgetItem, "opinion", "Báo cáo thẩm tra", 2),
+			meeting.AddItem{ID: "added", Type: meeting.ItemVote, Details: meeting.ItemDetails{Title: "Quy hoạch khu đô thị ven sông"}},
+		)
+		w.ExpectSnapshot("meetings-news-vi")
+		w.CheckLayouts("home", func() {})
+	})
 }

@@ -1,104 +1,82 @@
-package homescreen
+package homescreen_test
 
 import (
+	"net/http"
+	"slices"
 	"testing"
 	"time"
 
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/meeting/agendascreen"
-	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
-var sampleOtherRoom = protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
+const wardMeeting = "Họp giao ban tuần 48"
 
-// fakeWithTwoRooms returns a fake whose user has meetings in two rooms.
-func fakeWithTwoRooms() *screentest.Fake {
-	f := screentest.SignedInFake()
-	f.MeetingsView.Running = nil
-	f.MeetingsView.Past = nil
-	f.MeetingsView.CanCreate = false
-
-	f.MeetingsView.Upcoming = []agenda.MeetingRow{
-		{
-			ID:          "n",
-			Title:       "Phiên họp chuyên đề về chuyển đổi số",
-			Place:       "Phòng họp A",
-			Phase:       meeting.Published,
-			Starts:      screentest.SampleMeetingTime.Add(time.Hour),
-			Ends:        screentest.SampleMeetingTime.Add(3 * time.Hour),
-			StartsToday: true,
-		},
-		{
-			ID:          "w",
-			Title:       "Họp giao ban tuần 48",
-			Place:       "Hội trường tầng 2, UBND phường Đông Sơn",
-			Phase:       meeting.Published,
-			Starts:      screentest.SampleMeetingTime.Add(5 * time.Hour),
-			Ends:        screentest.SampleMeetingTime.Add(7 * time.Hour),
-			StartsToday: true,
-			Roles:       []meeting.Role{meeting.Guest},
-			OtherRoom:   sampleOtherRoom,
-		},
-		{
-			ID:     "x",
-			Title:  "Phiên họp thường kỳ tháng 12",
-			Phase:  meeting.Published,
-			Starts: screentest.SampleMeetingTime.Add(15 * 24 * time.Hour),
-		},
+// listInOtherRoom moves a meeting to another room in the server's list, as only a room in a cluster would. A Network has one
+// server, so a device can reach that room only if it has the port of this one.
+func listInOtherRoom(r *apptest.Room, meetingID string, port uint16) {
+	ward := protocol.OtherRoom{ID: r.ID, Name: "UBND phường Đông Sơn", Port: port, Fingerprint: r.Fingerprint.String()}
+	if port != r.Port() {
+		ward.ID = "ward"
 	}
 
-	return f
+	apptest.Amend(r, protocol.ListMeetings, func(list *protocol.Meetings) {
+		at := slices.IndexFunc(list.Meetings, func(m protocol.MeetingSummary) bool { return m.ID == meetingID })
+		list.OtherRooms = []protocol.OtherRoomMeeting{{Room: ward, Meeting: list.Meetings[at]}}
+		list.Meetings = slices.Delete(list.Meetings, at, at+1)
+	})
 }
 
-func TestMultiRoomScreenshots(t *testing.T) {
-	uitest.SkipUnderRace(t)
-	screentest.New(t, fakeWithTwoRooms(), screentest.VietnameseOptions(1), screentest.TabletSize).AssertScreenshot("elsewhere-vi")
-	screentest.New(t, fakeWithTwoRooms(), screentest.VietnameseOptions(1), screentest.PhoneSize).AssertScreenshot("elsewhere-vi-phone")
+func publishInTwoRooms(r *apptest.Room) {
+	acceptInvitation(r)
+	d := inDays(1, wardMeeting)
+	d.Place = "Hội trường tầng 2"
+	r.PublishOtherMeeting("w", d)
+	r.DoIn("w", apptest.Member, meeting.GiveRSVP{Reply: meeting.Coming})
+}
+
+func TestUnreachableRoomIsReported(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		publishInTwoRooms(r)
+		listInOtherRoom(r, "w", r.Port()+1)
+		w := r.Open(apptest.Member, apptest.Phone)
+		w.ExpectSnapshot("elsewhere-vi-phone")
+
+		w.Tap(wardMeeting)
+		w.ExpectText(i18n.Refusal(session.CodeNetwork))
+		w.ExpectNoText(i18n.T("join.connecting"))
+	})
 }
 
 func TestTapOpensMeetingInOtherRoom(t *testing.T) {
-	f := fakeWithTwoRooms()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap("Họp giao ban tuần 48")
-	s.ExpectCommands("go to w in UBND phường Đông Sơn")
-	if !s.ShowsText(i18n.T("join.connecting")) {
-		t.Error("the tap shows no feedback")
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		publishInTwoRooms(r)
+		listInOtherRoom(r, "w", r.Port())
+		w := r.Open(apptest.Member)
+		r.Intercept(protocol.GetMe, func(rw http.ResponseWriter, request *http.Request) { // the other room is slow
+			time.Sleep(2 * apptest.ActionTime)
+			r.Handler().ServeHTTP(rw, request)
+		})
 
-	f.RecordedCommands = nil
-	s.Tap("Họp giao ban tuần 48")
-	s.ExpectCommands()
+		listInOtherRoom(r, apptest.MeetingID, r.Port()+1) // the list as the other room has it
+		w.Tap(wardMeeting)
+		w.ExpectText(i18n.T("join.connecting"))
+		w.Tap(wardMeeting)
+		r.Wait(apptest.ActionTime)
 
-	// Simulate a network error when the app tries to switch to the second room.
-	f.OnRoomSwitchResult(device.NewError(session.CodeNetwork))
-	s.RunQueuedWork()
-	if !s.ShowsText(i18n.Refusal(session.CodeNetwork)) || s.ShowsText(i18n.T("join.connecting")) {
-		t.Error("the unreachable room is not reported")
-	}
+		expectPage(w, wardMeeting)
+		if n := len(slices.DeleteFunc(r.TakeRequests(), func(request string) bool { return request != "GET /v1/me" })); n != 1 {
+			r.T.Errorf("%d switches after two taps", n)
+		}
 
-	// The second room is reachable now. The tapped meeting opens, and the meetings of the first room stay in the list.
-	s.Tap("Họp giao ban tuần 48")
-	f.MeetingsView.Upcoming[0].OtherRoom = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}
-	f.MeetingsView.Upcoming[1].OtherRoom = protocol.OtherRoom{}
-	f.OnRoomSwitchResult(nil)
-	s.RunQueuedWork()
-	if at, ok := s.TopView().(*agendascreen.Page); !ok || at.MeetingID != "w" || s.Stage() != device.StageSignedIn {
-		t.Fatalf("top view = %+v", s.TopView())
-	}
+		w.Back()
+		expectPage(w, i18n.T("place.home"))
+		w.ExpectText(apptest.MeetingTitle)
 
-	s.Pop()
-	s.Update()
-	if _, ok := s.TopView().(*Page); !ok {
-		t.Errorf("top view after going back = %+v", s.TopView())
-	}
-
-	f.RecordedCommands = nil
-	s.Tap(i18n.T("home.open_documents"))
-	s.ExpectCommands("go to n in Tỉnh")
+		w.Tap(i18n.T("home.open_documents")) // the next meeting is now in the other room, which does not answer
+		w.ExpectText(i18n.Refusal(session.CodeNetwork))
+	})
 }

@@ -1,30 +1,33 @@
-package homescreen
+package homescreen_test
 
 import (
-	"slices"
-	"strings"
 	"testing"
 
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
 func TestRestorePrompt(t *testing.T) { // [E17]
-	f := screentest.SignedInFake()
-	f.Held = protocol.HeldMail{Count: 12, BackupAt: screentest.SampleMeetingTime}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.AssertScreenshot("mail-after-restore")
-	s.Tap("Bỏ các thư này")
-	s.Tap("Vẫn gửi")
+	for label, isSent := range map[string]bool{"Vẫn gửi": true, "Bỏ các thư này": false} {
+		t.Run(label, func(t *testing.T) {
+			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+				r.PublishOtherMeeting("n", inDays(3, "Họp chuyên đề"))
+				apptest.Fetch(r, apptest.Secretary, protocol.SaveContact.With(roster.Contact{Mail: "tuong@hailam.gov.vn"}, apptest.Chair))
+				r.RestoreBackup(r.Backup())
+				apptest.Fetch(r, apptest.Secretary, protocol.MailInvitations.With(protocol.SendInvitations{ID: "first"}, "n"))
 
-	sent := slices.DeleteFunc(slices.Clone(f.RecordedCommands), func(c string) bool { return !strings.HasPrefix(c, "POST /v1/mail") })
-	if want := []string{"POST /v1/mail/release {}", "POST /v1/mail/release {Send:true}"}; !slices.Equal(sent, want) {
-		t.Errorf("sent %q, want %q", sent, want)
-	}
+				w := r.Open(apptest.Secretary)
+				w.ExpectText(i18n.T("restored.mail_title", 1), "23/11/2026")
+				w.Tap(label)
+				w.ExpectNoText(label)
 
-	f.Held = protocol.HeldMail{}
-	s.Update()
-	if s.ShowsText("Vẫn gửi") {
-		t.Error("the prompt stays after the answer")
+				chair := apptest.Fetch(r, apptest.Secretary, protocol.ListInvitations.At("n")).People[0]
+				if (chair.State == protocol.EmailSent) != isSent || (chair.Code == protocol.MailDiscarded) == isSent {
+					r.T.Errorf("the invitation is %+v", chair)
+				}
+			})
+		})
 	}
 }

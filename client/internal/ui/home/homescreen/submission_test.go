@@ -1,60 +1,78 @@
-package homescreen
+package homescreen_test
 
 import (
-	"slices"
 	"testing"
-	"time"
 
-	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 )
 
-// fakeWithUpload returns a fake whose user has no meetings and one upload in progress.
-func fakeWithUpload() *screentest.Fake {
-	f := screentest.FakeWithSubmissions()
-	f.MeetingsView = agenda.MeetingsView{Status: f.MeetingsView.Status, Me: f.MeetingsView.Me, Loaded: true}
-	f.Submissions[0].Overdue = false
-	f.Submissions[0].Reminded = time.Time{}
-	f.Submissions[0].Submissions = nil
-	f.Submissions[0].Uploads = []desk.Upload{
-		{ID: "u", Item: "i4", Name: "Đề án.docx", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: desk.UploadSending},
-	}
-	f.Submissions = f.Submissions[:1]
+const budgetTitle = "Dự toán ngân sách nhà nước năm 2027"
 
-	return f
+func requestSubmission(r *apptest.Room) {
+	r.DraftMeeting()
+	r.Do(apptest.Secretary, meeting.RequestSubmission{Item: apptest.BudgetItem, From: apptest.Reporter, Due: "2026-11-20"})
 }
 
-// fakeWithSubmittedPages is like FakeWithSubmissions, with pages for the submitted document.
-func fakeWithSubmittedPages() *screentest.Fake {
-	f := screentest.FakeWithSubmissions()
-	f.Doc = &screentest.FakeDocument{PageCount: 31}
-	return f
-}
-
-func TestSubmitAndWithdrawFiles(t *testing.T) {
-	o := screentest.VietnameseOptions(1)
-	o.PickFiles = func(_ bool, chosen func([]desk.File)) {
-		chosen([]desk.File{{Name: "Đề án.docx"}, {Name: "Phụ lục.pdf"}})
-	}
-	s := screentest.New(t, screentest.FakeWithSubmissions(), o, screentest.PhoneSize)
-	openFirstRow(s)
-	s.Tap(i18n.T("submission.do"))
-	openMeetings(s)
-	s.Tap(i18n.T("submission.title"))
-	s.Tap(s.Fake.Submissions[1].Title)
-	if !s.TapIcon(i18n.T("submission.take_back")) {
-		t.Error("a pending submission cannot be withdrawn")
-	}
-
-	for _, want := range []string{
-		"hand in Đề án.docx for i4 of x",
-		"hand in Phụ lục.pdf for i4 of x",
-		"POST /v1/meetings/x/commands WithdrawSubmission{Item:i5 Submission:h2}",
-	} {
-		if !slices.Contains(s.Fake.RecordedCommands, want) {
-			t.Errorf("%q is missing in %q", want, s.Fake.RecordedCommands)
+func submittedNames(r *apptest.Room) (names []string) {
+	for _, s := range r.State().Secretariat[apptest.BudgetItem].Submissions {
+		if s.State == secretariat.Submitted {
+			names = append(names, s.Name)
 		}
 	}
+	return names
+}
+
+func pdf(name string) apptest.File { return apptest.File{Name: name, Data: servertest.PDF(name, 2)} }
+
+func TestSubmitReadAndWithdrawFiles(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		requestSubmission(r)
+		w := r.Open(apptest.Reporter)
+		tapOnlyRow(w, "Nộp tài liệu: "+budgetTitle)
+		w.Desktop.Choose(pdf("Đề án.pdf"), pdf("Phụ lục.pdf"))
+		w.Tap(i18n.T("submission.do"))
+		if got := submittedNames(r); len(got) != 2 {
+			r.T.Fatalf("submitted %q", got)
+		}
+		expectEmptyInbox(w)
+
+		w.OpenPlace(shell.PlaceMeetings)
+		w.Tap(i18n.T("submission.title"))
+		w.Tap(budgetTitle)
+		w.Tap(i18n.T("submission.take_back"))
+		left := submittedNames(r)
+		if len(left) != 1 {
+			r.T.Fatalf("after a withdrawal: %q", left)
+		}
+
+		w.Tap(i18n.T("submission.read"))
+		expectPage(w, left[0])
+	})
+}
+
+func TestLateSubmissionWithAReturnedFileAndAnUpload(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		requestSubmission(r)
+		hash := r.Upload(apptest.Reporter, "Đề án.pdf", servertest.PDF("Đề án", 2))
+		r.Do(apptest.Reporter, meeting.Submit{Item: apptest.BudgetItem, Submission: "s", Hash: hash, Name: "Đề án.pdf"})
+		r.Do(apptest.Secretary,
+			meeting.ReturnSubmission{Item: apptest.BudgetItem, Submission: "s", Text: "Thiếu phụ lục về nguồn vốn"},
+			meeting.RemindSubmitter{Item: apptest.BudgetItem},
+		)
+
+		w := r.Open(apptest.Reporter)
+		open := func() { tapRow(w, i18n.T("inbox.submit_documents")) }
+		open()
+		w.ExpectSnapshot("handin-vi")
+
+		w.Desktop.Choose(apptest.File{Name: "Đề án đã sửa.pdf", Data: []byte("not a PDF")}) // its upload stays, with an error
+		w.Tap(i18n.T("submission.do"))
+		w.CheckLayouts("handin", open)
+		w.ExpectText("Đề án đã sửa.pdf")
+	})
 }

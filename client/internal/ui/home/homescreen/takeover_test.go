@@ -1,65 +1,43 @@
-package homescreen
+package homescreen_test
 
 import (
 	"testing"
 
-	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/uitest/screentest"
-	"phonghop/shared/datefmt"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
-// fakeWithColleagueMeetings returns a fake with two meetings of other secretaries.
-func fakeWithColleagueMeetings() *screentest.Fake {
-	f := screentest.SignedInFake()
-	f.MeetingsToTakeOver = []desk.MeetingToTakeOver{
-		{
-			ID:                  "x",
-			Title:               "Họp chuyên đề về phòng chống thiên tai",
-			PhaseTranslationKey: "meetings.draft",
-			Starts:              screentest.SampleMeetingTime.AddDate(0, 0, 2),
-			SecretaryNames:      []string{"Vũ Thu Hà"},
-		},
-		{
-			ID:                  "y",
-			Title:               "Giao ban tuần",
-			PhaseTranslationKey: "meetings.published",
-			Starts:              screentest.SampleMeetingTime.AddDate(0, 0, 7),
-			SecretaryNames:      []string{"Vũ Thu Hà", "Trần Văn Bình"},
-		},
-	}
+func TestSecretaryTakesOverMeetingAndTheFormerOneIsTold(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.AddPerson(roster.Person{ID: "colleague", Name: "Vũ Thu Hà", Roles: roster.RoleList(roster.Secretary)})
+		w := r.Open("colleague")
+		w.OpenPlace(shell.PlaceMeetings)
+		if len(apptest.FindAll[*widget.IconButton](w)) > 0 {
+			r.T.Error("the takeover is offered without candidates")
+		}
 
-	return f
-}
+		r.PublishMeeting()
+		open := func() {
+			w.OpenPlace(shell.PlaceMeetings)
+			w.TapInMenu(i18n.T("takeover.title"))
+		}
+		w.CheckLayouts("takeover", open)
+		w.ExpectText(i18n.T("takeover.kept_by", "Trần Thu Vân"))
+		w.CheckLayouts("takeover-ask", func() {
+			open()
+			w.Tap(apptest.MeetingTitle)
+		})
 
-func TestTakeoverIsShownToFormerSecretary(t *testing.T) {
-	f := screentest.SignedInFake()
-	f.MeetingsView.Upcoming[0].TakenOver = agenda.SecretaryTakeover{Name: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if !s.ShowsText(i18n.T("takeover.told", "Vũ Thu Hà", datefmt.Date(screentest.SampleMeetingTime))) {
-		t.Error("the takeover is not shown")
-	}
-}
+		w.Tap(i18n.T("takeover.yes"))
+		expectPage(w, apptest.MeetingTitle)
+		if !r.State().People["colleague"].HasRole(meeting.Secretary) {
+			r.T.Error("the colleague has not become a secretary")
+		}
 
-func TestSecretaryTakesOverMeeting(t *testing.T) {
-	f := fakeWithColleagueMeetings()
-	o := screentest.VietnameseOptions(1)
-	s := screentest.New(t, f, o, screentest.TabletSize)
-	openTakeover(s)
-	s.Tap("Giao ban tuần")
-	f.RecordedCommands = nil
-	s.TapDialogButton(i18n.T("takeover.yes"))
-	s.ExpectCommands("POST /v1/meetings/y/commands TakeOver{}")
-	s.RunQueuedWork()
-	if s.TopViewTypeName() != "*agendascreen.Page" || !s.HasRecordedCommand("open y") {
-		t.Errorf("a takeover opens %T after %q", s.TopView(), f.RecordedCommands)
-	}
-
-	s = screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	openMeetings(s)
-	if len(screentest.FindAll[*widget.IconButton](s)) > 0 {
-		t.Error("the takeover button is shown without candidates")
-	}
+		r.Open(apptest.Secretary).ExpectText(i18n.T("takeover.told", "Vũ Thu Hà", "23/11/2026"))
+	})
 }

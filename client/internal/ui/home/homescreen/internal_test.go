@@ -1,0 +1,42 @@
+package homescreen
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"phonghop/client/internal/ui/kit/i18n"
+)
+
+func TestEveryInboxKindIsDescribed(t *testing.T) {
+	for kind, k := range inboxKinds {
+		if k.icon == "" || k.open == nil || !i18n.HasTranslation(k.verbKey) {
+			t.Errorf("kind %d: %+v", kind, k)
+		}
+	}
+}
+
+func TestMonthLabel(t *testing.T) {
+	i18n.SetLanguage(i18n.Vietnamese)
+	got := []string{monthLabel(time.Time{}), monthLabel(time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local))}
+	if !slices.Equal(got, []string{"Không ghi ngày", "Tháng 11/2026"}) {
+		t.Error(got)
+	}
+}
+
+func TestHasNumber(t *testing.T) {
+	for phrase, want := range map[string]bool{
+		"7":            true,
+		"07/tb":        true,
+		"Số 7/TB-UBND": true,
+		"số: 07 / tb":  true,
+		"70":           false,
+		"7/BB":         false,
+		"0":            false,
+		"":             false,
+	} {
+		if got := hasNumber("07/TB-UBND", phrase); got != want || hasNumber("", phrase) {
+			t.Errorf("%q: %t, want %t", phrase, got, want)
+		}
+	}
+}
