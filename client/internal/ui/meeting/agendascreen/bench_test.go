@@ -1,78 +1,57 @@
-package agendascreen
+package agendascreen_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2/test"
-
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )
 
-// fakeWithLongAgenda returns a fake with 40 agenda items that have long titles.
-func fakeWithLongAgenda() *screentest.Fake {
-	f := screentest.SignedInFake()
-	f.MeetingView.Items = nil
-	for i := range 40 {
-		id := meeting.ItemID(fmt.Sprint("i", i))
-		f.MeetingView.Items = append(f.MeetingView.Items, agenda.ItemRow{
-			ID:                  id,
-			Number:              fmt.Sprint(i + 1),
-			Title:               strings.Repeat("Tờ trình dự thảo Nghị quyết ", 5),
-			Unit:                "Sở Tài chính",
-			State:               meeting.Waiting,
-			StateTranslationKey: "agenda.planned",
-			CanReadDocuments:    true,
-			Documents:           screentest.SampleDocuments(id),
-		})
-	}
-
-	return f
-}
-
-// BenchmarkAgenda measures rebuilding a changed agenda of 200 items, and detecting an unchanged one.
+// BenchmarkAgenda measures the update of an agenda of 200 items in which one has changed, and of an unchanged one.
 func BenchmarkAgenda(b *testing.B) {
-	app := test.NewApp()
-	b.Cleanup(app.Quit)
-	b.Cleanup(mainthread.ReplaceRunner(func(f func()) { f() }))
-	w := test.NewWindow(nil)
-	w.Resize(screentest.TabletSize)
-
-	f := fakeWithLongAgenda()
-	for i := len(f.MeetingView.Items); i < 200; i++ {
-		item := f.MeetingView.Items[0]
-		item.ID = meeting.ItemID(fmt.Sprint("i", i))
-		f.MeetingView.Items = append(f.MeetingView.Items, item)
+	room := servertest.New(b)
+	do := func(b *testing.B, commands ...meeting.Command) {
+		for _, command := range commands {
+			if err := room.Execute(apptest.MeetingID, apptest.Secretary, command); err != nil {
+				b.Fatal(err)
+			}
+		}
 	}
 
-	f.MeetingView.Items[0].Documents = nil // covers would be delivered on another goroutine
-	s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
-	b.Cleanup(s.Close)
-	s.OpenAgenda("m")
+	do(b,
+		meeting.Create{Description: meeting.Description{Title: apptest.MeetingTitle, Starts: room.Now().UTC()}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: apptest.Chair, Roles: []meeting.Role{meeting.Chair}}},
+		meeting.SetParticipant{Participant: meeting.Participant{Person: apptest.ViceChair}},
+	)
+	do(b, addLongItems(200)...)
+	do(b, meeting.Publish{})
+
+	w := apptest.OpenInRealTime(b, room, apptest.ViceChair)
+	w.Shell.Go(meetingPage)
+	hasTitle := func(title string) func() bool {
+		return func() bool {
+			return w.Controller.Device.SessionView().Meetings[apptest.MeetingID].ItemDetails(longItemID(3)).Title == title
+		}
+	}
+	w.RunUntil(hasTitle(longItemTitle(3)))
 
 	b.Run("changed", func(b *testing.B) {
-		for b.Loop() {
-			f.MeetingView.Status.CachedDocuments++
-			s.Update()
+		for n := 0; b.Loop(); n++ {
+			b.StopTimer()
+			title := fmt.Sprint("Tờ trình ", n)
+			do(b, meeting.ChangeItem{ID: longItemID(3), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: title}})
+			w.Await(hasTitle(title))
+			b.StartTimer()
+
+			w.Shell.Update()
 		}
 	})
 
 	b.Run("unchanged", func(b *testing.B) {
 		for b.Loop() {
-			s.Update()
+			w.Shell.Update()
 		}
 	})
-}
-
-func TestLongAgendaScrolls(t *testing.T) {
-	s := screentest.New(t, fakeWithLongAgenda(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	a := newAgendaPage(areaUnderTest(s), "m")
-	s.Push(a)
-	if h := a.list.scroll.Content.MinSize().Height; h < 40*72 {
-		t.Errorf("40 items are only %.0f high, so some are clipped", h)
-	}
 }

@@ -1,170 +1,141 @@
-package agendascreen
+package agendascreen_test
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/feature/desk"
-	"phonghop/client/internal/ui/desk/deskscreen"
-	"phonghop/client/internal/ui/desk/desktest"
-	"phonghop/client/internal/ui/desk/documents"
-	"phonghop/client/internal/ui/desk/editor"
-	"phonghop/client/internal/ui/desk/invitations"
-	"phonghop/client/internal/ui/desk/meetingform"
-	"phonghop/client/internal/ui/desk/participants"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
-var deskSize = fyne.NewSize(1366, 768)
-
-// deskCase shows the meeting's page to its secretary, with the real desk on a fake of its own.
-func deskCase(name string, view func() desk.MeetingEditorView, tab Tab) (screentest.Case, *desktest.Fake) {
-	d := desktest.NewFake(view())
-	o := screentest.VietnameseOptions(1)
-	d.InvitationEmails = desktest.SampleInvitations()
-	o.Preferences.Mouse = true
-
-	o.Consoles.MeetingDesk = func(
-		id string,
-		_ fyne.Window,
-		nav shell.NavigationCallbacks,
-		show func(pane.Tab),
-		_ func() bool,
-	) shell.MeetingDesk {
-		return deskscreen.New(deskscreen.Services{
-			Device:       d,
-			Drafts:       d,
-			Rules:        d,
-			Units:        d,
-			MeetingForms: meetingform.Services{Device: d, MeetingAdmin: d, RoomAdmin: d},
-			Editor: editor.Services{
-				Agenda:       d,
-				Commands:     d,
-				MeetingAdmin: d,
-				RoomAdmin:    d,
-				Documents:    documents.Services{MeetingAdmin: d, Reader: d, RoomAdmin: d, Library: &d.Library},
-				Participants: participants.Services{Agenda: d, MeetingAdmin: d, RoomAdmin: d},
-				Invitations:  invitations.Services{Agenda: d, Official: d},
-			},
-		},
-			id, deskscreen.Options{NavigationCallbacks: nav, ShowTab: show, Files: desktest.DialogWithTwoFiles})
-	}
-
-	fake := func() *screentest.Fake {
-		f := screentest.SignedInFake()
-		f.MeetingView = d.View.MeetingView
-		f.MeetingsView.AutoOpenID = ""
-		f.MeetingView.BodyName = "Ủy ban nhân dân thành phố"
-		f.MeetingView.ParticipantCount = 5
-		return f
-	}
-
-	return screentest.Case{Name: name, Fake: fake, Options: o, Size: deskSize, Setup: func(s *screentest.Harness) {
-		s.OpenAgenda("m")
-		s.TopView().(*Page).ShowTab(tab)
-		s.RunQueuedWork()
-	}}, d
+func openDesk(r *apptest.Room, person meeting.PersonID) *apptest.Window {
+	return openMeeting(r, person, apptest.Mouse, apptest.Size(1366, 768))
 }
 
-func TestDeskScreenshots(t *testing.T) {
-	only := func(c screentest.Case, _ *desktest.Fake) screentest.Case { return c }
-	screentest.AssertScreenshots(t, []screentest.Case{
-		only(deskCase("desk-agenda", desktest.DraftMeetingView, TabAgenda)),
-		only(deskCase("desk-people", desktest.DraftMeetingView, TabPeople)),
-		only(deskCase("desk-invitation-draft", desktest.DraftMeetingView, TabInvitation)),
-		only(deskCase("desk-invitation-sent", desktest.ViewWithInvitationReplies, TabInvitation)),
+// addColleague adds a secretary of the sample meeting with a role in the room.
+func addColleague(r *apptest.Room, role roster.Role) meeting.PersonID {
+	id := meeting.PersonID("colleague-" + role)
+	r.AddPerson(roster.Person{ID: id, Name: "Vũ Thu Hà", Roles: roster.RoleList(role)})
+	r.Do(apptest.Secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: id, Roles: []meeting.Role{meeting.Secretary}}})
+	return id
+}
+
+func TestDeskSnapshots(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		draftForThursday(r)
+		for _, person := range []string{apptest.Chair, apptest.ViceChair, apptest.Member} {
+			apptest.Fetch(r, apptest.Secretary, protocol.SaveContact.With(roster.Contact{Mail: person + "@hailam.gov.vn"}, person))
+		}
+
+		w := openDesk(r, apptest.Secretary)
+		w.ExpectSnapshot("desk-agenda")
+		w.Tap(fmt.Sprint(i18n.T("agenda.people"), " · ", len(r.State().People)-1)) // the projector is not counted
+		w.ExpectSnapshot("desk-people")
+
+		r.Do(apptest.Secretary, meeting.Publish{})
+		apptest.Fetch(r, apptest.Secretary, protocol.MailInvitations.With(protocol.SendInvitations{ID: "first"}, apptest.MeetingID))
+		r.Do(apptest.Chair, meeting.GiveRSVP{Reply: meeting.Coming})
+		r.Do(apptest.ViceChair, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: standInName})
+		r.Do(apptest.Reporter, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác"})
+
+		w.Restart()
+		w.Go(meetingPage)
+		w.Tap(i18n.T("desk.tab_invitation"))
+		w.ExpectSnapshot("desk-invitation-sent")
 	})
 }
 
 func TestSecretaryAlwaysHasOneNextStep(t *testing.T) {
-	c, d := deskCase("", desktest.ReadyToPublishView, TabAgenda)
-	d.InvitationEmails = protocol.Invitations{}
-	s := screentest.New(t, c.Fake(), c.Options, c.Size)
-	c.Setup(s)
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.DraftMeeting()
+		w := openDesk(r, apptest.Secretary)
 
-	for _, step := range []struct {
-		phase meeting.Phase
-		key   string
-		tab   Tab
-	}{
-		{meeting.Draft, "desk.step_send", TabInvitation},
-		{meeting.Published, "attendance.title", TabProceedings},
-		{meeting.Open, "desk.step_record", TabProceedings},
-	} {
-		page := s.TopView().(*Page)
-		s.Fake.MeetingView.Phase = step.phase
-		d.View.Phase = step.phase
-		page.ShowTab(TabAgenda)
+		takeStep := func(key string, want agendascreen.Tab) {
+			r.T.Helper()
+			w.Tap(i18n.T("agenda.title"))
+			filled := slices.DeleteFunc(apptest.FindAll[*widget.Button](w), func(b *widget.Button) bool {
+				return b.Kind() != widget.ButtonFilled
+			})
+			if len(filled) != 1 {
+				r.T.Fatalf("%s: %d filled buttons among %q", key, len(filled), w.Texts())
+			}
 
-		filled := slices.DeleteFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool {
-			return b.Kind() != widget.ButtonFilled
-		})
-		if len(filled) != 1 || filled[0].Label() != i18n.T("desk.next_step", i18n.T(step.key)) {
-			t.Fatalf("%s: %d filled buttons, want only %q", step.phase, len(filled), i18n.T(step.key))
+			w.Tap(i18n.T("desk.next_step", i18n.T(key)))
+			if got := topPage(w).Tab(); got != want {
+				r.T.Errorf("%s leads to the tab %q", key, got)
+			}
 		}
 
-		filled[0].OnTapped()
-		if page.Tab() != step.tab {
-			t.Errorf("%s: the step leads to the tab %q", step.phase, page.Tab())
-		}
-	}
+		takeStep("desk.step_send", agendascreen.TabInvitation)
+		w.Restart()
+		w.Go(meetingPage)
+		r.Do(apptest.Secretary, meeting.Publish{})
+		takeStep("attendance.title", agendascreen.TabProceedings)
+		r.Do(apptest.Chair, meeting.OpenSitting{})
+		takeStep("desk.step_record", agendascreen.TabProceedings)
+	})
 }
 
 func TestFormerSecretaryLosesTheDesk(t *testing.T) {
-	c, _ := deskCase("", desktest.PublishedMeetingView, TabInvitation)
-	s := screentest.New(t, c.Fake(), c.Options, c.Size)
-	c.Setup(s)
-	s.Fake.MeetingView.IsSecretary = false
-	s.Update()
-	if s.TopView().(*Page).Tab() != TabAgenda || s.ShowsText(i18n.T("desk.tab_dossier")) {
-		t.Error("the secretary's tabs are still shown")
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		colleague := addColleague(r, roster.Secretary)
+		w := openDesk(r, colleague)
+		w.Tap(i18n.T("desk.tab_invitation"))
+
+		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: colleague}})
+		w.ExpectNoText(i18n.T("desk.tab_dossier"))
+		if got := topPage(w).Tab(); got != agendascreen.TabAgenda {
+			r.T.Errorf("the tab is %q", got)
+		}
+	})
 }
 
 func TestClickOnTabLeavesNoFocusOnAnUnrelatedControl(t *testing.T) {
-	c, _ := deskCase("", desktest.ReadyToPublishView, TabAgenda)
-	s := screentest.New(t, c.Fake(), c.Options, c.Size)
-	c.Setup(s)
-	canvas := s.Window.Canvas()
-	canvas.Focus(screentest.FindAll[*input.TextField](s)[0].Focusable())
-	screentest.FindAll[*widget.Tab](s)[2].OnPress()
-	if s.TopView().(*Page).Tab() != TabInvitation || canvas.Focused() != nil {
-		t.Errorf("the focus is on %T", canvas.Focused())
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.DraftMeeting()
+		w := openDesk(r, apptest.Secretary)
+		w.Canvas.Focus(apptest.FindAll[*input.TextField](w)[0].Focusable())
+
+		w.Act(apptest.FindAll[*widget.Tab](w)[2].OnPress)
+		if topPage(w).Tab() != agendascreen.TabInvitation || w.Canvas.Focused() != nil {
+			r.T.Errorf("the focus is on %T", w.Canvas.Focused())
+		}
+	})
 }
 
 func TestOnlyAnAuditorIsLedFromADocumentToWhoOpenedIt(t *testing.T) {
-	for role, want := range map[roster.Role]bool{roster.Auditor: true, roster.Secretary: false} {
-		c, d := deskCase("", desktest.PublishedMeetingView, TabAgenda)
-		d.MeetingList.Me.IsAdmin = false
-		d.MeetingList.Me.Roles = roster.RoleList(role)
-		d.View.Items[0].Documents[0].Hash = "5e1f"
-		s := screentest.New(t, c.Fake(), c.Options, c.Size)
-		c.Setup(s)
-		doc := d.View.Items[0].Documents[0]
-		menu := screentest.FindAll[*table.Table](s)[0].Menu([]string{string(d.View.Items[0].ID) + "/" + string(doc.ID)})
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		hash := r.State().Contents[apptest.ReportItem].Documents[0].LatestVersion().Hash
 
-		at := slices.IndexFunc(menu, func(item widget.MenuItem) bool { return item.Label == i18n.T("audit.who_opened") })
-		if at >= 0 != want {
-			t.Fatalf("%s is offered the log: %t", role, at >= 0)
-		} else if !want {
-			continue
-		}
+		for role, want := range map[roster.Role]bool{roster.Auditor: true, roster.Secretary: false} {
+			w := openDesk(r, addColleague(r, role))
+			menu := apptest.FindAll[*table.Table](w)[0].Menu([]string{string(apptest.ReportItem) + "/" + string(apptest.Report)})
+			at := slices.IndexFunc(menu, func(item widget.MenuItem) bool { return item.Label == i18n.T("audit.who_opened") })
+			if isOffered := at >= 0; isOffered != want {
+				r.T.Fatalf("%s is offered the log: %t", role, isOffered)
+			}
+			if !want {
+				continue
+			}
 
-		menu[at].Run()
-		if d.RequestsTo(protocol.ReadAuditLog)[0].Query("text") != doc.Hash {
-			t.Errorf("the log is not limited to the file %q", doc.Hash)
+			w.Act(menu[at].Run)
+			isLimited := func(request string) bool {
+				return strings.HasPrefix(request, "GET /v1/audit?") && strings.Contains(request, hash)
+			}
+			if requests := r.TakeRequests(); !slices.ContainsFunc(requests, isLimited) {
+				r.T.Errorf("the log is not limited to the file: %q", requests)
+			}
 		}
-	}
+	})
 }

@@ -1,203 +1,230 @@
-package agendascreen
+package agendascreen_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
-
-	"fyne.io/fyne/v2/test"
+	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
-// fakeWithInvitation returns a fake whose user is invited to a published meeting.
-func fakeWithInvitation(i agenda.InvitationStatus) *screentest.Fake {
-	f := screentest.SignedInFake()
-	f.MeetingsView.Running = nil
-	f.MeetingsView.AutoOpenID = ""
-	f.MeetingsView.Upcoming[0].Invitation = i
-	f.MeetingView.Phase = meeting.Published
-	f.MeetingView.Invitation = i
-	f.MeetingView.IsChair = false
-	return f
+var replyDialog = route.InvitationReply{Meeting: apptest.MeetingID}
+
+const standInName = "Nguyễn Thị Ưỡn"
+
+// draftForThursday drafts the sample meeting three days ahead, when nobody can check in yet.
+func draftForThursday(r *apptest.Room) {
+	r.DraftMeeting()
+	d := r.State().Description
+	d.Starts = d.Starts.AddDate(0, 0, 3)
+	d.Ends = d.Ends.AddDate(0, 0, 3)
+	r.Do(apptest.Secretary, meeting.Describe{Description: d})
 }
 
-func chooseReply(s *screentest.Harness, key string) {
-	areaUnderTest(s).OpenInvitationReply("n")
-	s.Tap(i18n.T(key))
+func invite(r *apptest.Room) {
+	draftForThursday(r)
+	r.Do(apptest.Secretary, meeting.Publish{})
+}
+
+func chooseReply(w *apptest.Window, key string) {
+	w.T.Helper()
+	w.Go(replyDialog)
+	w.Tap(i18n.T(key))
+}
+
+// expectReply compares the Member's reply on the server with want.
+func expectReply(r *apptest.Room, want meeting.RSVP) {
+	r.T.Helper()
+	got := r.State().InvitationAnswerOf(apptest.Member)
+	got.At = time.Time{}
+	got.By = ""
+	if got != want {
+		r.T.Errorf("the reply is %+v, want %+v", got, want)
+	}
 }
 
 func TestAcceptInvitation(t *testing.T) {
-	s := screentest.New(
-		t,
-		fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}),
-		screentest.VietnameseOptions(1),
-		screentest.TabletSize,
-	)
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		invite(r)
+		r.Do(apptest.Secretary, meeting.RemindInvited{})
+		w := openMeeting(r, apptest.Member)
+		w.ExpectSnapshot("agenda-invited-vi")
 
-	s.OpenAgenda("m")
-	s.Fake.RecordedCommands = nil
-	s.Tap(i18n.T("rsvp.title"))
-	s.Tap(i18n.T("rsvp.coming"))
-	s.ExpectCommands("answer m coming|||")
+		w.Tap(i18n.T("rsvp.title"))
+		w.ExpectText(i18n.T("rsvp.reminded"))
+		w.Tap(i18n.T("rsvp.coming"))
+		expectReply(r, meeting.RSVP{Reply: meeting.Coming})
+	})
 }
 
 // The form sends nothing while the required field is empty. If the reply is refused, the form keeps the typed text.
 func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
-	s := screentest.New(
-		t,
-		fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true}),
-		screentest.VietnameseOptions(1),
-		screentest.PhoneSize,
-	)
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		invite(r)
+		w := r.Open(apptest.Member, apptest.Phone)
+		chooseReply(w, "rsvp.absent")
+		w.Tap(i18n.T("common.send"))
+		expectReply(r, meeting.RSVP{})
 
-	chooseReply(s, "rsvp.absent")
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands()
-	s.Tap(i18n.T("rsvp.away"))
-	s.Fake.CommandErr = device.NewError("unavailable")
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("answer n absent|Đi công tác||")
-	if fields := s.DialogFields(); fields == nil || fields[0].Text() != "Đi công tác" {
-		t.Fatalf("the typed text is lost after a refusal")
-	}
+		tooLong := strings.Repeat("a", meeting.MaxRSVPReasonLen+1)
+		w.Fill(i18n.T("rsvp.reason"), tooLong)
+		w.Tap(i18n.T("common.send"))
+		expectReply(r, meeting.RSVP{})
+		if w.Field(i18n.T("rsvp.reason")).Text() != tooLong {
+			r.T.Error("the typed text is lost after a refusal")
+		}
 
-	s.Fake.CommandErr = nil
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("answer n absent|Đi công tác||")
-	if s.DialogFields() != nil {
-		t.Error("an accepted reply does not close the form")
-	}
+		w.Tap(i18n.T("rsvp.away"))
+		w.Tap(i18n.T("common.send"))
+		expectReply(r, meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"})
+		w.ExpectNoText(i18n.T("rsvp.reason"))
 
-	chooseReply(s, "rsvp.stand_in")
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands()
-	s.DialogFields()[0].SetText("Nguyễn Thị Ưỡn")
-	s.DialogFields()[1].SetText("Phó Chánh Văn phòng")
-	s.Update()
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("answer n substitute||Nguyễn Thị Ưỡn|Phó Chánh Văn phòng")
+		chooseReply(w, "rsvp.stand_in")
+		w.Tap(i18n.T("common.send"))
+		w.ExpectText(i18n.T("desk.needed"))
+
+		w.Fill(i18n.T("rsvp.stand_in_name"), standInName)
+		w.Fill(i18n.T("rsvp.stand_in_position"), "Phó Chánh Văn phòng")
+		w.Tap(i18n.T("common.send"))
+		expectReply(r, meeting.RSVP{Reply: meeting.SendsSubstitute, Name: standInName, Position: "Phó Chánh Văn phòng"})
+	})
 }
 
-// The agenda screen shows the user's reply to the invitation and lets the user change the reply. This does not apply if
-// no reply was asked for or if the sitting has started.
-func TestAgendaShowsInvitationReply(t *testing.T) {
-	f := fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	if s.ShowsText(i18n.T("rsvp.coming")) {
-		t.Error("the list asks again after a reply")
-	}
+func TestAgendaShowsInvitationReplyAndLetsTheUserChangeIt(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		invite(r)
+		r.Do(apptest.Member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác"})
+		w := r.Open(apptest.Member, apptest.English)
+		w.ExpectNoText(i18n.T("inbox.answer_invitation"))
 
-	s.OpenAgenda("m")
-	s.Tap(i18n.T("agenda.people"))
-	if !s.ShowsText(i18n.T("rsvp.said", i18n.T("rsvp.absent"))) {
-		t.Error("the reply is not shown")
-	}
+		w.Go(meetingPage)
+		w.ExpectSnapshot("agenda-answered-en")
+		w.Tap(i18n.T("agenda.people"))
+		w.ExpectText(i18n.T("rsvp.said", i18n.T("rsvp.absent")))
 
-	s.TapInMenu(i18n.T("rsvp.change"))
-	s.Fake.RecordedCommands = nil
-	s.Tap(i18n.T("rsvp.coming"))
-	s.ExpectCommands("answer m coming|||")
-	f.MeetingView.Phase = meeting.Open
-	s.Update()
-	if canAnswerInvitation(f.MeetingView) || s.ShowsText(i18n.T("rsvp.title")) {
-		t.Error("a reply is requested during the sitting")
-	}
+		w.TapInMenu(i18n.T("rsvp.change"))
+		w.Tap(i18n.T("rsvp.coming"))
+		expectReply(r, meeting.RSVP{Reply: meeting.Coming})
+	})
+}
 
-	f.MeetingView.Phase = meeting.Published
-	f.MeetingView.Invitation = agenda.InvitationStatus{}
-	s.Update()
-	if s.ShowsText(i18n.T("rsvp.title")) {
-		t.Error("a user who is not invited is asked to reply")
-	}
+func TestNoReplyIsAskedOfTheSecretaryOrDuringTheSitting(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		expectOffer := func(w *apptest.Window, want bool) {
+			r.T.Helper()
+			w.Tap("Thao tác khác")
+			if got := w.Shows(i18n.T("rsvp.title")); got != want {
+				r.T.Errorf("a reply is offered: %t, among %q", got, w.Texts())
+			}
+			w.Back()
+		}
+
+		expectOffer(openMeeting(r, apptest.Secretary), false)
+		w := openMeeting(r, apptest.Member)
+		expectOffer(w, true)
+
+		r.Do(apptest.Chair, meeting.OpenSitting{})
+		expectOffer(w, false)
+	})
 }
 
 func TestInvitationReplyDraftIsKeptAfterRestart(t *testing.T) {
-	f := fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true})
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	chooseReply(s, "rsvp.stand_in")
-	s.DialogFields()[0].SetText("Nguyễn Thị Ưỡn")
-	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	chooseReply(s, "rsvp.absent")
-	if got := s.DialogFields()[0].Text(); got != "" {
-		t.Errorf("the form of another reply contains %q", got)
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		invite(r)
+		w := r.Open(apptest.Member)
+		chooseReply(w, "rsvp.stand_in")
+		w.Fill(i18n.T("rsvp.stand_in_name"), standInName)
+		w.Fill(i18n.T("rsvp.reason_if_any"), "Đi học")
 
-	s.GoBack()
-	chooseReply(s, "rsvp.stand_in")
-	s.Tap(i18n.T("common.send"))
-	s.ExpectCommands("answer n " + string(meeting.SendsSubstitute) + "||Nguyễn Thị Ưỡn|")
-	if len(f.TextsByName) != 0 {
-		t.Errorf("drafts remain after sending: %v", f.TextsByName)
-	}
-}
+		w.Restart()
+		chooseReply(w, "rsvp.absent")
+		if got := w.Field(i18n.T("rsvp.reason")).Text(); got != "" {
+			r.T.Errorf("the form of another reply contains %q", got)
+		}
 
-func fakeWithRescheduledMeeting() *screentest.Fake {
-	f := screentest.FakeBeforeMeeting(agenda.InvitationStatus{CanAnswer: true})()
-	f.MeetingView.Rescheduled = meeting.RescheduleRecord{
-		At:     screentest.SampleMeetingTime,
-		Starts: f.MeetingView.Starts.AddDate(0, 0, -2),
-		Reason: "Chủ tọa đi công tác",
-	}
-	return f
-}
+		w.Back()
+		chooseReply(w, "rsvp.stand_in")
+		w.Tap(i18n.T("common.send"))
+		expectReply(r, meeting.RSVP{Reply: meeting.SendsSubstitute, Name: standInName, Reason: "Đi học"})
 
-func fakeWithCancelledMeeting() *screentest.Fake {
-	f := screentest.FakeBeforeMeeting(agenda.InvitationStatus{})()
-	m := &f.MeetingView
-	row := &f.MeetingsView.Upcoming[0]
-	m.Phase = meeting.Closed
-	m.PhaseTranslationKey = "meetings.cancelled"
-	m.CancellationReason = "Tập trung ứng phó bão số 9"
-	row.Phase = m.Phase
-	row.PhaseKey = m.PhaseTranslationKey
-	row.CancellationReason = m.CancellationReason
-
-	return f
+		chooseReply(w, "rsvp.stand_in")
+		if got := w.Field(i18n.T("rsvp.stand_in_name")).Text(); got != "" {
+			r.T.Errorf("the draft %q remains after sending", got)
+		}
+	})
 }
 
 func TestInviteeSeesWhyMeetingWasMovedOrCancelled(t *testing.T) {
-	s := screentest.New(t, fakeWithRescheduledMeeting(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	s.Tap(i18n.T("rsvp.title"))
-	if !s.ShowsText("Chủ tọa đi công tác") || !s.DialogShowsText(i18n.T("schedule.answer_again")) {
-		t.Error("the reason or the request to reply again is missing")
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		invite(r)
+		d := r.State().Description
+		r.Do(apptest.Secretary, meeting.Reschedule{
+			Place:  d.Place,
+			Starts: d.Starts.AddDate(0, 0, 1),
+			Ends:   d.Ends.AddDate(0, 0, 1),
+			Reason: "Chủ tọa đi công tác",
+		})
 
-	s = screentest.New(t, fakeWithCancelledMeeting(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	if !s.ShowsText(i18n.T("schedule.cancelled")) {
-		t.Error("the agenda does not show the cancellation")
-	}
+		w := r.Open(apptest.Member)
+		w.CheckLayouts("agenda-rescheduled", func() { goToMeeting(w) })
+		w.ExpectText("Chủ tọa đi công tác")
+		w.CheckLayouts("answer", func() { w.Go(replyDialog) })
+		w.ExpectText("Chủ tọa đi công tác", i18n.T("schedule.answer_again"))
+
+		r.Do(apptest.Secretary, meeting.Cancel{Reason: "Tập trung ứng phó bão số 9"})
+		w.CheckLayouts("agenda-cancelled", func() { goToMeeting(w) })
+		w.ExpectText(i18n.T("schedule.cancelled") + ": Tập trung ứng phó bão số 9")
+	})
+}
+
+func TestReplyFormLayouts(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		invite(r)
+		w := r.Open(apptest.Member)
+		w.CheckLayouts("answer-absent", func() { chooseReply(w, "rsvp.absent") })
+		w.CheckLayouts("answer-stand-in", func() { chooseReply(w, "rsvp.stand_in") })
+	})
 }
 
 func TestLockClosesTheReplyForm(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	chooseReply(s, "rsvp.absent")
-	s.Fake.CurrentSignInStage = device.StageLocked
-	s.Update()
-	if s.DialogFields() != nil {
-		t.Error("the form is shown over the lock screen")
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		invite(r)
+		w, leaveIdle := r.OpenWithIdleLock(apptest.Member)
+		chooseReply(w, "rsvp.absent")
+
+		leaveIdle()
+		if w.Shell.Stage() != device.StageLocked || w.Shows(i18n.T("rsvp.reason")) {
+			r.T.Errorf("the window shows %q", w.Texts())
+		}
+	})
 }
 
 func TestDeputyIsNotOfferedAStandIn(t *testing.T) {
-	f := fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true, MustAttendInPerson: true})
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).OpenInvitationReply("n")
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		body := r.Roster().Org.Bodies[official.CommitteeBody]
+		body.IsCouncil = true
+		r.ChangeRoster(roster.ChangeOrg{Change: org.Change{Bodies: []org.Body{body}}})
+		invite(r)
 
-	var labels []string
-	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
-		if b, ok := o.(*widget.Button); ok {
+		w := r.Open(apptest.Member)
+		w.Go(replyDialog)
+		var labels []string
+		for _, b := range apptest.FindAll[*widget.Button](w) {
 			labels = append(labels, b.Label())
 		}
-	}
 
-	if want := []string{i18n.T("common.close"), i18n.T("rsvp.absent"), i18n.T("rsvp.coming")}; !slices.Equal(labels, want) {
-		t.Errorf("buttons = %q, want %q", labels, want)
-	}
+		if want := []string{i18n.T("common.close"), i18n.T("rsvp.absent"), i18n.T("rsvp.coming")}; !slices.Equal(labels, want) {
+			r.T.Errorf("buttons = %q, want %q", labels, want)
+		}
+	})
 }

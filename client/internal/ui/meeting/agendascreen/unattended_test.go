@@ -1,50 +1,68 @@
-package agendascreen
+package agendascreen_test
 
 import (
 	"slices"
 	"testing"
 	"time"
 
-	"phonghop/client/internal/feature/sitting/chair"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 )
 
-// When the chair's device goes offline, users who can continue the meeting are prompted on every screen.
-func TestAbsentChairPrompt(t *testing.T) {
-	f := screentest.SignedInFake()
-	a := chair.ChairAbsence{
-		Meeting:      "m",
-		MeetingTitle: "Phiên họp thường kỳ tháng 11",
-		ItemNumber:   "2",
-		ChairName:    "Nguyễn Văn Minh",
-		Since:        time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local),
-	}
+const (
+	absenceText = "mất kết nối từ"
+	// absenceTime is longer than the time in which the server notices that the chair has no device.
+	absenceTime = 30 * time.Second
+)
 
-	f.ChairAbsenceToReturn = a
-	o := screentest.VietnameseOptions(1)
-	o.Consoles = shell.ConsoleConstructors{}
-	o.PickFiles = nil
-	s := screentest.New(t, f, o, screentest.TabletSize)
-	s.AssertScreenshot("alone-tablet")
-	s.OpenSettings()
-	s.Tap("Để sau")
-	if s.ShowsText("mất kết nối từ") {
-		t.Error("the prompt remains after being postponed")
+// tapInPrompt first expands a prompt that is collapsed because it would cover a control.
+func tapInPrompt(w *apptest.Window, label string) {
+	w.T.Helper()
+	if collapsed := apptest.FindAll[*widget.ShortMessage](w); len(collapsed) > 0 {
+		w.Act(func() { test.Tap(collapsed[0]) })
 	}
+	w.Tap(label)
+}
 
-	a.Since = a.Since.Add(time.Hour)
-	f.ChairAbsenceToReturn = a
-	s.Update()
-	s.Tap("Điều hành thay")
-	if !slices.Contains(f.RecordedCommands, "go on m") || s.ShowsText("mất kết nối từ") {
-		t.Errorf("commands after the tap: %q", f.RecordedCommands)
-	}
+func TestSecretaryIsAskedOnEveryScreenToActForAnAbsentChair(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := r.Open(apptest.Secretary)
+		r.Wait(absenceTime)
+		w.ExpectText("Đỗ Khắc Tường", absenceText)
 
-	a.UserCanPreside = true
-	f.ChairAbsenceToReturn = a
-	s.Update()
-	if !s.ShowsText("Nhận điều hành") {
-		t.Error("a deputy is not offered the chair")
-	}
+		w.Go(route.Settings{})
+		tapInPrompt(w, "Để sau")
+		w.ExpectNoText(absenceText)
+
+		chair := r.Device(apptest.Chair)
+		r.Wait(absenceTime)
+		chair.Device.Close()
+		r.Wait(absenceTime)
+
+		tapInPrompt(w, "Điều hành thay")
+		w.ExpectNoText(absenceText)
+		if got := r.State().ActingSecretaries; !slices.Contains(got, apptest.Secretary) {
+			r.T.Errorf("acting secretaries: %q", got)
+		}
+	})
+}
+
+func TestDeputyIsOfferedTheChairOfAnAbsentChair(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		deputy := r.State().People[apptest.ViceChair].WithRole(meeting.Chair)
+		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: deputy})
+
+		w := r.Open(apptest.ViceChair)
+		r.Wait(absenceTime)
+		tapInPrompt(w, "Nhận điều hành")
+		if got := r.State().Presiding; got != apptest.ViceChair {
+			r.T.Errorf("%s presides", got)
+		}
+	})
 }

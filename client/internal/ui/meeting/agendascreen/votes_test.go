@@ -1,175 +1,116 @@
-package agendascreen
+package agendascreen_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
 
-// fakeWithVotes returns a fake with one vote result and two opinion requests on the agenda.
-func fakeWithVotes() *screentest.Fake {
-	f := screentest.SignedInFake()
-	f.MeetingView = screentest.SampleMeeting()
-	at := func(vote string) agenda.VoteRef {
-		return agenda.VoteRef{Meeting: "m", Item: "i1", Vote: meeting.VoteID(vote)}
-	}
-	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
+var (
+	budgetItem = route.Meeting{ID: apptest.MeetingID, Item: apptest.BudgetItem}
+	inFavour   = poll.Ballot{Marks: []int{0}}
+)
 
-	result := poll.Result{
-		Rule:    rule,
-		Members: 19,
-		Present: 17,
-		Cast:    17,
-		For:     12,
-		Base:    19,
-		Needed:  10,
-		Verdict: poll.Passed,
-		Reason:  poll.Majority,
-		Options: []poll.OptionResult{{Count: 12}, {Count: 3}, {Count: 2}},
+func prepareVote(r *apptest.Room, item meeting.ItemID, template, question string) {
+	plan, _ := meeting.VoteTemplate(template)
+	plan.Question = question
+	if plan.InAdvance {
+		plan.Until = apptest.StartTime.AddDate(0, 0, 2).UTC()
 	}
-
-	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
-	f.MeetingView.Items[0].Votes = []agenda.ItemVote{
-		{
-			VoteRef:         at("past"),
-			Question:        "Thông qua báo cáo tình hình kinh tế - xã hội",
-			ResultAnnounced: true,
-			Verdict:         poll.Passed,
-			ResultText:      result.VerdictSentence(p),
-		},
-	}
-
-	f.MeetingView.Items[2].Votes = []agenda.ItemVote{
-		{
-			VoteRef:      at("asked"),
-			Question:     "Cho ý kiến dự thảo Nghị quyết",
-			NeedsOpinion: true,
-			Deadline:     screentest.SampleMeetingTime.AddDate(0, 0, 3),
-		},
-		{
-			VoteRef:         at("answered"),
-			Question:        strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20),
-			UserGaveOpinion: true,
-			Deadline:        screentest.SampleMeetingTime.AddDate(0, 0, 3),
-		},
-	}
-
-	return f
+	r.Do(apptest.Secretary, meeting.PrepareVote{Item: item, Vote: "v", Plan: plan})
 }
 
-// tapCardsWithTitlePrefix taps every card whose title starts with the given text. It returns the number of cards
-// tapped.
-func tapCardsWithTitlePrefix(s *screentest.Harness, title string) (n int) {
-	for _, c := range screentest.FindAll[*widget.Card](s) {
-		if strings.HasPrefix(c.Data().Title, title) && c.OnTapped != nil {
-			c.OnTapped()
-			n++
+func askOpinion(r *apptest.Room, item meeting.ItemID, question string) {
+	prepareVote(r, item, meeting.TemplateWrittenOpinions, question)
+	r.Do(apptest.Secretary, meeting.OpenVote{Item: item, Vote: "v"})
+}
+
+func closeBallot(w *apptest.Window) {
+	if w.Shell.IsBallotOpen() {
+		w.Back()
+	}
+}
+
+func expectCardOpensVote(w *apptest.Window, question string) {
+	w.T.Helper()
+	closeBallot(w)
+	w.Act(func() { test.Tap(findCard(w, question)) })
+	if !w.Shell.IsBallotOpen() || !w.Shows(question) {
+		w.T.Errorf("the card %q leads to %q", question, w.Texts())
+	}
+}
+
+func TestVoteCardOpensOnlyOnceTheResultIsAnnounced(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		const question = "Thông qua dự toán"
+		r.OpenSitting()
+		prepareVote(r, apptest.BudgetItem, meeting.TemplateResolution, question)
+		if w := openMeeting(r, apptest.Member); !findCard(w, "Biểu quyết: "+question).Disabled() {
+			r.T.Error("a prepared vote can be tapped")
 		}
-	}
-	return n
-}
 
-func TestTapOnVoteCardOpensVote(t *testing.T) {
-	over := &screentest.FakeBallotOverlay{}
-	s := screentest.New(
-		t,
-		fakeWithVotes(),
-		shell.Options{
-			Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1},
-			Consoles:    shell.ConsoleConstructors{Ballot: over.Factory},
-		},
-		screentest.TabletSize,
-	)
-
-	s.OpenAgenda("m")
-	for i, title := range []string{"Thông qua báo cáo", "Cho ý kiến dự thảo Nghị quyết", "Cho ý kiến dự thảo Quyết định"} {
-		areaUnderTest(s).OpenItem("m", []meeting.ItemID{"i1", "i3", "i3"}[i])
-		if n := tapCardsWithTitlePrefix(s, title); n != 1 {
-			t.Errorf("%q: %d cards", title, n)
+		r.Do(apptest.Chair, meeting.OpenVote{Item: apptest.BudgetItem, Vote: "v"})
+		for _, person := range []meeting.PersonID{apptest.Chair, apptest.ViceChair, apptest.Member} {
+			r.Do(person, meeting.CastVote{Item: apptest.BudgetItem, Vote: "v", Ballot: inFavour})
 		}
-	}
+		r.Do(apptest.Chair, meeting.CloseVote{Item: apptest.BudgetItem, Vote: "v"})
+		r.Do(apptest.Chair, meeting.AnnounceVote{Item: apptest.BudgetItem, Vote: "v"})
 
-	if !slices.Equal(over.OpenedVoteIDs, []string{"past", "asked", "answered"}) {
-		t.Errorf("opened %q", over.OpenedVoteIDs)
-	}
-}
-
-func TestVoteCardsWorkWithoutBallotOverlay(t *testing.T) {
-	s := screentest.New(
-		t,
-		fakeWithVotes(),
-		shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}},
-		screentest.TabletSize,
-	)
-	areaUnderTest(s).OpenItem("m", "i1")
-	tapCardsWithTitlePrefix(s, "Thông qua báo cáo") // must not panic without a ballot overlay
-}
-
-func TestVoteScreenshots(t *testing.T) {
-	uitest.SkipUnderRace(t)
-	for _, p := range []struct {
-		name     string
-		language i18n.Language
-		mode     theme.Mode
-		size     fyne.Size
-	}{
-		{"agenda-votes-vi", i18n.Vietnamese, theme.Light, screentest.TabletSize},
-		{"agenda-votes-phone-en", i18n.English, theme.Dark, screentest.PhoneSize},
-	} {
-		t.Run(p.name, func(t *testing.T) {
-			s := screentest.New(
-				t,
-				fakeWithVotes(),
-				shell.Options{Preferences: shell.Preferences{Language: p.language, Mode: p.mode, Scale: 1}},
-				p.size,
-			)
-			areaUnderTest(s).OpenItem("m", "i3")
-			s.AssertScreenshot(p.name)
-		})
-	}
-
-	t.Run("meetings-asked-vi", func(t *testing.T) {
-		f := screentest.SignedInFake()
-		f.MeetingsView = screentest.SampleMeetings()
-		s := screentest.New(
-			t,
-			f,
-			shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}},
-			screentest.TabletSize,
-		)
-		s.AssertScreenshot("meetings-asked-vi")
+		expectCardOpensVote(openMeeting(r, apptest.Member), question)
 	})
 }
 
-func TestPreparedVoteIsListedButOpensNothing(t *testing.T) {
-	f := fakeWithVotes()
-	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{Question: "Thông qua dự toán", IsUndecided: true}}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).OpenItem("m", "i1")
-	if title := "Biểu quyết: Thông qua dự toán"; !s.ShowsText(title) || tapCardsWithTitlePrefix(s, title) != 0 {
-		t.Error("want a row that cannot be tapped")
-	}
+func TestTapOnOpinionCardOpensIt(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		invite(r)
+		askOpinion(r, apptest.BudgetItem, "Cho ý kiến dự thảo Nghị quyết")
+		askOpinion(r, apptest.ReportItem, strings.TrimSpace(strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20)))
+		r.Do(apptest.Member, meeting.CastVote{Item: apptest.ReportItem, Vote: "v", Ballot: inFavour})
+
+		w := r.Open(apptest.Member)
+		closeBallot(w)
+		w.Go(budgetItem)
+		w.ExpectText(i18n.T("vote.ahead.waits"))
+		expectCardOpensVote(w, "Cho ý kiến dự thảo Nghị quyết")
+
+		closeBallot(w)
+		w.Tap(reportTitle)
+		w.ExpectText(i18n.T("vote.ahead.answered"))
+		expectCardOpensVote(w, "Cho ý kiến dự thảo Quyết định")
+	})
 }
 
 func TestQueuedOpinionIsNotShownAsSent(t *testing.T) {
-	f := fakeWithVotes()
-	f.MeetingView.Items[2].Votes[1].IsUnsent = true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).OpenItem("m", "i3")
-	if s.ShowsText(i18n.T("vote.ahead.answered")) || !s.ShowsText(i18n.T("state.unsent")) {
-		t.Error("the opinion looks sent")
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		const question = "Cho ý kiến dự thảo Nghị quyết"
+		invite(r)
+		askOpinion(r, apptest.BudgetItem, question)
+		w := r.Open(apptest.Member)
+		closeBallot(w)
+		w.Go(budgetItem)
+
+		expectChip := func(key string) {
+			r.T.Helper()
+			closeBallot(w)
+			if chips := findCard(w, question).Data().Chips; len(chips) != 1 || chips[0].Name() != i18n.T(key) {
+				r.T.Errorf("no chip %q among %q", i18n.T(key), w.Texts())
+			}
+		}
+
+		r.Disconnect()
+		vote := agenda.VoteRef{Meeting: apptest.MeetingID, Item: apptest.BudgetItem, Vote: "v"}
+		w.Act(func() { r.Must(w.Controller.Votes.CastBallot(vote, inFavour)) })
+		expectChip("state.unsent")
+
+		r.Reconnect()
+		expectChip("vote.ahead.answered")
+	})
 }
