@@ -1,107 +1,105 @@
-package app
+package app_test
 
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
-	"fyne.io/fyne/v2/test"
-
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )
 
 // noticeableDelay is how long the UI may block before a user notices.
 const noticeableDelay = 50 * time.Millisecond
 
-// fakeWithHugeData returns a fake with 300 meetings, and an agenda of 200 items with 500-character titles and 1,000
-// documents.
-func fakeWithHugeData() *screentest.Fake {
-	f := screentest.SignedInFake()
-	f.MeetingView.Items = nil
-	for i := range 200 {
-		id := meeting.ItemID(fmt.Sprint("i", i))
-		row := agenda.ItemRow{
-			ID:                  id,
-			Number:              fmt.Sprint(i + 1),
-			Title:               string([]rune(strings.Repeat("Tờ trình dự thảo Nghị quyết ", 18))[:meeting.MaxTitle]),
-			Unit:                "Sở Tài chính",
-			State:               meeting.Waiting,
-			StateTranslationKey: "agenda.planned",
-			CanReadDocuments:    true,
+func execute(b *testing.B, room *servertest.Room, meetingID string, commands ...meeting.Command) {
+	b.Helper()
+	for _, command := range commands {
+		if err := room.Execute(meetingID, apptest.Secretary, command); err != nil {
+			b.Fatal(err)
 		}
+	}
+}
 
-		for d := range 5 {
-			row.Documents = append(row.Documents, agenda.DocumentRow{
-				ID:        meeting.DocumentID(fmt.Sprint("d", i, d)),
-				Title:     fmt.Sprint("Phụ lục ", d),
-				Kind:      "Phụ lục",
-				PageCount: 10,
-			})
-		}
-
-		f.MeetingView.Items = append(f.MeetingView.Items, row)
+// newHugeRoom returns a room with 300 past meetings, and a coming one with 200 items of 500 characters and 1,000 documents.
+func newHugeRoom(b *testing.B) *servertest.Room {
+	room := servertest.New(b)
+	publish := func(id string, starts time.Time) {
+		execute(b, room, id,
+			meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ " + id, Place: "Phòng họp A", Starts: starts}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: apptest.Chair, Roles: []meeting.Role{meeting.Chair}}},
+			meeting.SetParticipant{Participant: meeting.Participant{Person: apptest.ViceChair}},
+			meeting.AddItem{ID: "first", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}},
+			meeting.Publish{},
+		)
 	}
 
 	for i := range 300 {
-		f.MeetingsView.Past = append(f.MeetingsView.Past, agenda.MeetingRow{
-			ID:       fmt.Sprint("p", i),
-			Title:    fmt.Sprint("Phiên họp thường kỳ số ", i),
-			Kind:     "Phiên họp",
-			Place:    "Phòng họp A",
-			Phase:    meeting.Closed,
-			PhaseKey: "meetings.closed",
-			Starts:   time.Date(2026, 1, 1+i, 8, 0, 0, 0, time.Local),
-		})
+		publish(fmt.Sprint("p", i), room.Now().UTC().AddDate(0, 0, -7-i))
+	}
+	publish(apptest.MeetingID, room.Now().UTC())
+
+	hash := room.Upload(apptest.Secretary, "a.pdf", servertest.PDF("Phụ lục", 10))
+	details := meeting.ItemDetails{Title: longText(meeting.MaxTitle), Unit: "Sở Tài chính"}
+	for i := range 200 {
+		item := meeting.ItemID(fmt.Sprint("i", i))
+		execute(b, room, apptest.MeetingID, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: details})
+		for d := range 5 {
+			id := meeting.DocumentID(fmt.Sprint(item, "-", d))
+			attach := meeting.AttachDocument{Item: item, Document: id, Title: "Phụ lục", Hash: hash, Name: "a.pdf"}
+			execute(b, room, apptest.MeetingID, attach)
+		}
 	}
 
-	return f
+	return room
 }
 
 // BenchmarkScreensWithHugeData measures how long a participant's screens block the UI when the data is unrealistically
 // large. It reports the time in 60 Hz frames and compares it with the 50 ms limit. Painting is not included.
 func BenchmarkScreensWithHugeData(b *testing.B) {
-	b.Cleanup(test.NewApp().Quit)
-	b.Cleanup(mainthread.ReplaceRunner(func(f func()) { f() }))
-	w := test.NewWindow(nil)
-	w.Resize(screentest.TabletSize)
-	f := fakeWithHugeData()
-	s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
-	b.Cleanup(s.Close)
+	room := newHugeRoom(b)
+	w := apptest.OpenInRealTime(b, room, apptest.ViceChair)
+	w.RunUntil(func() bool {
+		status := w.Controller.Agenda.Meeting(apptest.MeetingID).Status
+		return status.TotalDocuments > 0 && status.CachedDocuments == status.TotalDocuments
+	})
 
-	measure := func(name string, step func(n int)) {
+	// prepare, unless it is nil, is not part of the reported metrics.
+	measure := func(name string, prepare func(b *testing.B, n int), step func()) {
 		b.Run(name, func(b *testing.B) {
 			var all []time.Duration
 			for n := 0; b.Loop(); n++ {
+				if prepare != nil {
+					prepare(b, n)
+				}
 				at := time.Now()
-				step(n)
+				step()
 				all = append(all, time.Since(at))
 			}
+
 			slices.Sort(all)
-			middle := float64(all[len(all)/2])
-			b.ReportMetric(middle/(float64(time.Second)/60), "frames")
-			b.ReportMetric(middle/float64(noticeableDelay), "of-limit")
+			median := float64(all[len(all)/2])
+			b.ReportMetric(median/(float64(time.Second)/60), "frames")
+			b.ReportMetric(median/float64(noticeableDelay), "of-limit")
 		})
 	}
 
-	measure("my meetings", func(int) {
-		s.Push(appUnderTest(s).Home.NewPage())
-		s.Pop()
-	})
-	measure("agenda", func(int) {
-		s.OpenAgenda("m")
-		s.Pop()
-	})
-	s.OpenAgenda("m")
-	measure("another's title", func(n int) {
-		f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
-		f.MeetingView.Items[3].Title = fmt.Sprint("Tờ trình ", n)
-		s.Update()
+	measure("my meetings", nil, func() { w.Shell.OpenPlace(shell.PlaceHome) })
+	measure("agenda", nil, func() {
+		w.Shell.Go(meetingPage)
+		w.Shell.GoBack()
 	})
 
-	measure("nothing new", func(int) { s.Update() })
+	w.Shell.Go(meetingPage)
+	measure("another's title", func(b *testing.B, n int) {
+		details := meeting.ItemDetails{Title: fmt.Sprint("Tờ trình ", n)}
+		execute(b, room, apptest.MeetingID, meeting.ChangeItem{ID: "i3", Type: meeting.ItemReport, Details: details})
+		w.Await(func() bool {
+			return w.Controller.Device.SessionView().Meetings[apptest.MeetingID].ItemDetails("i3") == details
+		})
+	}, w.Shell.Update)
+	measure("nothing new", nil, w.Shell.Update)
 }

@@ -1,86 +1,128 @@
-package app
+package app_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
+	"time"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
-// No screen is clipped on any device, however long the texts are.
-func TestExtremeDataIsNotClipped(t *testing.T) {
-	at := func(stage device.SignInStage) func() *screentest.Fake {
-		return func() *screentest.Fake {
-			f := screentest.FakeWithExtremeData()
-			f.CurrentSignInStage = stage
-			return f
-		}
+// longText returns nearly n characters of words, and longWord exactly n without a space.
+func longText(n int) string {
+	const words = "Nghị quyết hỗ trợ số " // 21 characters
+	return strings.TrimSpace(strings.Repeat(words, n/21))
+}
+
+func longWord(n int) string { return strings.Repeat("ượng", n/4) }
+
+// openExtremeSitting opens the sample meeting with the longest texts that the domain allows.
+func openExtremeSitting(r *apptest.Room) {
+	r.ChangeRoster(roster.SetRoomName{Name: longText(roster.MaxName)})
+	for _, id := range []meeting.PersonID{apptest.Member, apptest.Reporter} {
+		person := r.Roster().People[id]
+		person.Name = longText(roster.MaxName)
+		person.Position = longText(roster.MaxPosition)
+		person.Unit = longWord(roster.MaxUnit)
+		r.ChangeRoster(roster.SetPerson{Person: person})
 	}
 
-	o := screentest.VietnameseOptions(1)
-	size := screentest.TabletSize
-	screentest.AssertNotClipped(t, []screentest.Case{
-		{"join", at(device.StageRoomList), o, size, nil},
-		{"names", at(device.StageSignIn), o, size, nil},
-		{"pin", at(device.StageSignIn), o, size, func(s *screentest.Harness) { s.Tap(screentest.LongName) }},
-		{"meetings", screentest.FakeWithExtremeData, o, size, nil},
-		{"agenda", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) {
-			s.Pop()
-			s.OpenAgenda("m")
-		}},
-		{"item", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { appUnderTest(s).Agenda.OpenItem("m", "i2") }},
-		{"reader", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { s.OpenReader("m") }},
-		{"search", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { appUnderTest(s).Reader.OpenSearchResults("m") }},
-		{"settings", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { s.OpenSettings() }},
+	r.OpenSitting()
+	d := r.State().Description
+	d.Title = longText(meeting.MaxTitle)
+	d.Place = longWord(meeting.MaxPlace)
+	details := meeting.ItemDetails{Title: longText(meeting.MaxTitle), Unit: longText(roster.MaxUnit), Reporter: apptest.Reporter}
+	r.Do(apptest.Secretary,
+		meeting.Describe{Description: d},
+		meeting.ChangeItem{ID: apptest.BudgetItem, Type: meeting.ItemReport, Minutes: meeting.MaxMinutes, Details: details},
+		meeting.RetitleDocument{Item: apptest.BudgetItem, Document: apptest.Budget, Title: longText(meeting.MaxTitle)},
+		meeting.RetitleDocument{Item: apptest.BudgetItem, Document: apptest.BudgetAnnex, Title: longWord(meeting.MaxTitle)},
+	)
+
+	details.Title = longWord(meeting.MaxTitle)
+	for i := range 8 {
+		r.Do(apptest.Secretary, meeting.AddItem{ID: meeting.ItemID(fmt.Sprint("long", i)), Type: meeting.ItemReport, Details: details})
+	}
+
+	r.PublishOtherMeeting("next", meeting.Description{
+		Title:  longWord(meeting.MaxTitle),
+		Place:  longText(meeting.MaxPlace),
+		Starts: apptest.StartTime.AddDate(0, 0, 3),
 	})
 }
 
-// Every screen fits a small phone, also at 200 % scale.
+func TestExtremeDataIsNotClipped(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		openExtremeSitting(r)
+		w := r.Open(apptest.Member)
+
+		w.CheckLayouts("extreme-home", func() { w.OpenPlace(shell.PlaceHome) })
+		w.CheckLayouts("extreme-agenda", func() {})
+		w.CheckLayouts("extreme-item", func() { w.Go(route.Meeting{ID: apptest.MeetingID, Item: apptest.BudgetItem}) })
+		w.CheckLayouts("extreme-reader", func() { w.Go(presentedPage) })
+		w.CheckLayouts("extreme-search", func() { w.Go(route.SearchResults{Meeting: apptest.MeetingID, Phrase: "ngân sách"}) })
+		w.CheckLayouts("extreme-settings", func() { w.Go(route.Settings{}) })
+	})
+}
+
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	rooms := func() *screentest.Fake {
-		return &screentest.Fake{CurrentSignInStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
-	}
-	names := func() *screentest.Fake {
-		return &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	}
-	for name, p := range map[string]struct {
-		fake func() *screentest.Fake
-		then func(*screentest.Harness)
-	}{
-		"rooms": {rooms, nil}, "names": {names, nil},
-		"other key": {func() *screentest.Fake {
-			f := rooms()
-			f.RoomsView.Rooms[0].KeyMismatch = true
-			return f
-		}, nil},
-		"refused": {func() *screentest.Fake {
-			f := rooms()
-			f.RoomsView.ErrorCode = session.CodeKeyChanged
-			f.RoomsView.MismatchedRoom = "c"
-			return f
-		}, nil},
-		"code": {func() *screentest.Fake {
-			f := names()
-			f.SignInView.IsFirstVisit = true
-			f.SignInView.KeyCode = "KH7Q-2M4T-XW9P"
-			return f
-		}, nil},
-		"PIN":      {names, func(s *screentest.Harness) { s.Tap(screentest.SampleUser.Name) }},
-		"meetings": {screentest.SignedInFake, nil},
-		"agenda":   {screentest.SignedInFake, func(s *screentest.Harness) { s.OpenAgenda("m") }},
-		"item":     {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).Agenda.OpenItem("m", "i2") }},
-		"settings": {screentest.SignedInFake, func(s *screentest.Harness) { s.OpenSettings() }},
-		"own PIN": {screentest.SignedInFake, func(s *screentest.Harness) {
-			appUnderTest(s).OpenAccountMenu()
-			s.Tap(i18n.T("signin.change_pin"))
-		}},
-		"search": {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).Reader.OpenSearchResults("m") }},
-		"help":   {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).OpenHelp() }},
-	} {
-		screentest.AssertFitsSmallPhone(t, name, p.fake, p.then)
+	for _, scale := range []float32{1, 2} {
+		t.Run(fmt.Sprint(scale), func(t *testing.T) {
+			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+				r.OpenSitting()
+				w := r.Show(r.NewDevice(nil), apptest.Phone, func(s *apptest.Setup) { s.Preferences.Scale = scale })
+				check := func(name string) {
+					r.T.Helper()
+					for _, problem := range uitest.HorizontalOverflows(w.Canvas) {
+						r.T.Errorf("%s: %s", name, problem)
+					}
+				}
+
+				w.Fill(i18n.T("join.address"), r.URL)
+				w.Tap(i18n.T("join.enter"))
+				check("code")
+				w.Tap(i18n.T("join.fingerprint_same"))
+				check("names")
+				w.Tap("Phạm Văn Bình")
+				w.Tap(i18n.T("signin.own"))
+				check("PIN")
+
+				r.SignInOn(w.Controller, apptest.Member, false)
+				check("agenda")
+				for _, page := range []route.Route{
+					route.Meeting{ID: apptest.MeetingID, Item: apptest.BudgetItem},
+					route.SearchResults{Meeting: apptest.MeetingID, Phrase: "ngân sách"},
+					route.Settings{},
+					route.Help{},
+				} {
+					w.Go(page)
+					check(fmt.Sprintf("%T", page))
+				}
+
+				w.OpenPlace(shell.PlaceHome)
+				check("home")
+				w.Tap(i18n.T("common.more"))
+				w.Tap("Phạm Văn Bình")
+				w.Tap(i18n.T("signin.change_pin"))
+				check("own PIN")
+
+				w.Act(w.Controller.Device.LeaveRoom)
+				check("rooms")
+				r.ReplaceServerKey()
+				r.Wait(5 * time.Second)
+				check("other key")
+				w.Tap("Phòng họp số 1")
+				check("refused")
+			})
+		})
 	}
 }

@@ -1,153 +1,147 @@
-package app
+package app_test
 
 import (
-	"slices"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/meeting/agendascreen"
-	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
 )
 
-// If an item has several documents, the console lists them. If its only document is being presented, the console opens
-// that document directly.
-func TestConsoleCanOpenEveryDocument(t *testing.T) {
-	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	at := f.MeetingView.Presenting.Position.Item
+var meetingPage = route.Meeting{ID: apptest.MeetingID}
 
-	i := slices.IndexFunc(f.MeetingView.Items, func(r agenda.ItemRow) bool { return r.ID == at })
-	if i < 0 || len(f.MeetingView.Items[i].Documents) < 2 {
-		t.Fatal("the sample has no item with several documents that is presented")
-	}
+const (
+	budgetDocument = "Tờ trình về dự toán ngân sách năm 2027"
+	pastDocument   = "Kế hoạch đầu tư công"
+)
 
-	appUnderTest(s).openDocumentFromConsole("m", at, "")
-	if page, ok := s.TopView().(*agendascreen.Page); !ok || page.SelectedItem().ID != "i2" {
-		t.Errorf("top view = %T", s.TopView())
-	}
-
-	s.Pop()
-	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
-	f.MeetingView.Items[i].Documents = f.MeetingView.Items[i].Documents[:1]
-	appUnderTest(s).openDocumentFromConsole("m", at, "")
-	if _, ok := s.TopView().(*readerscreen.Page); !ok {
-		t.Errorf("top view = %T", s.TopView())
+// expectPage fails the test unless the title of the page contains text.
+func expectPage(w *apptest.Window, text string) {
+	w.T.Helper()
+	if title := w.Shell.TopView().Title(); !strings.Contains(title, text) {
+		w.T.Errorf("the page is %q, want %q; it shows %q", title, text, w.Texts())
 	}
 }
 
-// A tap on a search hit opens the document page, even if the meeting has not loaded yet.
-func TestSearchHitOpensPage(t *testing.T) {
-	f := screentest.FakeWithSearchResults()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenPlace(shell.PlaceSearch)
-	f.CommandErr = device.NewError("not_found") // the meeting has not loaded yet
+func TestDeskOpensADocumentInTheReader(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.DraftMeeting()
+		w := r.Open(apptest.Secretary, apptest.Mouse, apptest.Size(1366, 768))
+		w.Go(meetingPage)
 
-	rows := screentest.FindAll[*widget.ExcerptRow](s)
-	if len(rows) != 4 {
-		t.Fatalf("%d hits are shown", len(rows))
-	}
+		w.Act(func() {
+			apptest.FindAll[*table.Table](w)[0].OnDoubleClick(string(apptest.BudgetItem) + "/" + string(apptest.Budget))
+		})
+		expectPage(w, budgetDocument)
+	})
+}
 
-	rows[1].Tapped(nil)
-	_, ok := s.TopView().(*agendascreen.Page)
-	if !ok || !s.HasRecordedCommand("open o0") || !s.HasRecordedCommand(`search "đầu tư" in ""`) {
-		t.Fatalf("top view = %T, commands: %v", s.TopView(), f.RecordedCommands)
-	}
+// searchPastMeeting returns the search page with hits in the conclusion, and then in the document, of a meeting that is not loaded.
+func searchPastMeeting(r *apptest.Room, h *apptest.History) *apptest.Window {
+	holdPastMeeting(r)
+	w := r.Open(apptest.Member, apptest.InBrowser(h))
+	w.OpenPlace(shell.PlaceSearch)
+	w.Act(func() { apptest.FindAll[*input.TextField](w)[0].SetText("đầu tư") })
 
-	f.CommandErr = nil
-	s.Update()
-	if _, ok := s.TopView().(*readerscreen.Page); !ok ||
-		!s.HasRecordedCommand("document i2 d1 1 6") ||
-		appUnderTest(s).pendingSearchHit != nil {
-		t.Fatalf("top view = %T, commands: %v", s.TopView(), f.RecordedCommands)
-	}
+	return w
+}
 
-	s.Pop()
-	s.Pop()
-	screentest.FindAll[*widget.ExcerptRow](s)[0].Tapped(nil)
-	if page, ok := s.TopView().(*agendascreen.Page); !ok || page.SelectedItem().Number != "2" {
-		t.Fatalf("a hit in a conclusion opens %T", s.TopView())
+// tapHit taps a hit. A negative index counts from the end.
+func tapHit(w *apptest.Window, index int) {
+	w.T.Helper()
+	hits := apptest.FindAll[*widget.ExcerptRow](w)
+	if len(hits) < 3 {
+		w.T.Fatalf("%d hits among %q", len(hits), w.Texts())
 	}
+	w.Act(func() { test.Tap(hits[(index+len(hits))%len(hits)]) })
+}
 
-	s.Pop()
-	// If the user navigates elsewhere while the selected search result is still loading, the app must not open that
-	// result later.
-	f.CommandErr = device.NewError("not_found")
-	screentest.FindAll[*widget.ExcerptRow](s)[1].Tapped(nil)
-	s.Pop()
-	f.CommandErr = nil
-	s.Update()
-	if s.TopViewTypeName() != "*homescreen.searchPage" || appUnderTest(s).pendingSearchHit != nil {
-		t.Errorf("top view = %T", s.TopView())
-	}
+func TestSearchHitOpensItsPageOnceTheMeetingHasLoaded(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		h := &apptest.History{}
+		w := searchPastMeeting(r, h)
 
-	s.Tap(i18n.N("search_meetings.pages", 14))
-	if s.TopViewTypeName() != "*docsearch.Screen" || f.SearchedMeetingID != "o0" {
-		t.Errorf("the button for all hits opens %T", s.TopView())
-	}
+		r.Stall()
+		tapHit(w, -1)
+		expectAddress(w, h, 3, "/meeting/past")
 
-	s.Pop()
-	s.Pop()
-	s.Tap(i18n.T("search_meetings.more"))
-	if !s.HasRecordedCommand("find more") {
-		t.Errorf("commands: %v", f.RecordedCommands)
-	}
+		r.Reconnect()
+		expectAddress(w, h, 4, "/meeting/past/item/i1/document/d/page/3")
+		if got := w.Controller.Reader.SearchResults("past").Phrase; got != "đầu tư" {
+			r.T.Errorf("the reader highlights %q", got)
+		}
+
+		w.Shell.Pop()
+		w.Back()
+		tapHit(w, 0)
+		expectAddress(w, h, 3, "/meeting/past")
+		w.ExpectText("Thống nhất phương án đầu tư.")
+
+		w.Back()
+		w.Tap(i18n.N("search_meetings.pages", 14))
+		expectPage(w, i18n.T("search.title"))
+		w.ExpectText(pastDocument)
+	})
+}
+
+func TestLeavingBeforeASearchHitHasLoadedCancelsIt(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		h := &apptest.History{}
+		w := searchPastMeeting(r, h)
+
+		r.Stall()
+		tapHit(w, -1)
+		w.Back()
+		r.Reconnect()
+		expectAddress(w, h, 2, "/search")
+
+		w.Tap("Phiên họp tháng 10")
+		expectAddress(w, h, 3, "/meeting/past")
+	})
 }
 
 func TestEachSignInStageShowsItsScreen(t *testing.T) {
-	f := &screentest.Fake{
-		CurrentSignInStage: device.StageRoomList,
-		RoomsView:          screentest.SampleRooms(),
-		SignInView:         screentest.SampleSignIn(),
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := r.Show(r.NewDevice(nil))
+		w.Fill(i18n.T("join.address"), r.URL)
+		w.Tap(i18n.T("join.enter"))
+		w.Tap(i18n.T("join.fingerprint_same"))
 
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.Tap("Hội trường Thống Nhất")
-	s.ExpectCommands("choose b")
-	f.CurrentSignInStage = device.StageSignIn
-	s.Update()
-	if !s.ShowsText(i18n.T("signin.choose_name")) {
-		t.Error("the name list is not shown after entering a room")
-	}
+		w.Tap("Phạm Văn Bình")
+		w.Tap(i18n.T("signin.own"))
+		w.Type(servertest.PIN)
+		w.PressKey(fyne.KeyReturn)
+		expectPage(w, apptest.MeetingTitle)
 
-	f.CurrentSignInStage = device.StageSignedIn
-	f.MeetingsView = screentest.SampleMeetings()
-	f.MeetingView = screentest.SampleMeeting()
-	f.MeetingsView.AutoOpenID = "m"
-	s.Update()
-	s.ExpectCommands("open m")
-	if !s.ShowsText("Dự toán ngân sách nhà nước năm 2027") {
-		t.Error("the running meeting was not opened automatically")
-	}
+		w.PressKey(fyne.KeyEscape)
+		r.Do(apptest.Chair, meeting.PauseSitting{})
+		expectPage(w, i18n.T("place.home"))
 
-	s.PressKey(fyne.KeyEscape)
-	s.ExpectCommands("saw m", "leave m")
-	s.Update()
-	if len(s.Views()) != 1 {
-		t.Error("the meeting reopened after the user left it")
-	}
-
-	f.CurrentSignInStage = device.StageRoomList
-	s.Update()
-	if !s.ShowsText(i18n.T("join.title")) {
-		t.Error("the room list is not shown after leaving the room")
-	}
+		w.Tap("Bình")
+		w.Tap(i18n.T("join.other_room"))
+		expectPage(w, i18n.T("join.title"))
+	})
 }
 
 func TestLeavingAMeetingThatBeganMeanwhileStopsAtHome(t *testing.T) {
-	s := screentest.New(t, fakeWithoutAutoOpen(), screentest.VietnameseOptions(1), screentest.TabletSize)
-	s.OpenAgenda("m")
-	s.Fake.MeetingsView.AutoOpenID = "m"
-	s.Update()
-	s.OpenPlace(shell.PlaceHome)
-	s.Update()
-	if len(s.Views()) != 1 {
-		t.Errorf("%T opened by itself", s.TopView())
-	}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		w := r.Open(apptest.Member)
+		w.Go(meetingPage)
+		r.Do(apptest.Chair, meeting.OpenSitting{})
+
+		w.OpenPlace(shell.PlaceHome)
+		expectPage(w, i18n.T("place.home"))
+	})
 }

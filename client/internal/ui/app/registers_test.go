@@ -1,4 +1,4 @@
-package app
+package app_test
 
 import (
 	"bytes"
@@ -6,140 +6,129 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/feature/office/consultations/consultationtest"
-	"phonghop/client/internal/feature/office/library/librarytest"
-	"phonghop/client/internal/feature/office/tasks"
-	"phonghop/client/internal/feature/official/officialdocs"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
-var placesWithRecords = []shell.PlaceID{
-	shell.PlaceMeetings,
-	shell.PlaceOpinions,
-	shell.PlaceDocuments,
-	shell.PlaceTasks,
-	shell.PlaceLibrary,
-}
+// manyRecords is more than a window shows.
+const manyRecords = 30
 
-func fakeWithRecords(n int) *screentest.Fake {
-	f := fakeWithoutAutoOpen()
-	f.Library = librarytest.Sample()
+func recordTitle(n int) string { return fmt.Sprint("Về việc số ", n) }
 
-	f.TaskBoard = tasks.Board{Loaded: true}
-	f.Consultation = consultationtest.Submitted(consultationtest.Secretary)
-	shelf := &f.Library.Shared.Folders[0]
-	for i := range n {
+// addRecords gives the Member one meeting with an issued notice, one poll, and many tasks and documents in the library. The first of
+// each has recordTitle(0).
+func addRecords(r *apptest.Room) {
+	r.OpenSitting()
+	d := r.State().Description
+	d.Title = recordTitle(0)
+	r.Do(apptest.Secretary, meeting.Describe{Description: d}, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: "Thống nhất."})
+	r.Do(apptest.Chair, meeting.ApproveConclusion{Item: apptest.BudgetItem, Number: 1}, meeting.Close{})
+	r.Official(official.Notice).IssueOnPaper()
+	r.FinishConsultation("p", recordTitle(0))
+
+	r.DoIn(meeting.SharedShelfID, apptest.Secretary,
+		meeting.Create{Description: meeting.Description{Title: "Thư viện chung", Purpose: meeting.ForLibrary}},
+		meeting.AddItem{ID: "folder", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Quy chế"}},
+	)
+	for i := range manyRecords {
 		id := fmt.Sprint("r", i)
-		title := fmt.Sprint("Về việc số ", i)
-		at := screentest.SampleMeetingTime.AddDate(0, 0, -i)
-
-		f.MeetingsView.Past = append(f.MeetingsView.Past, agenda.MeetingRow{
-			ID:       id,
-			Title:    title,
-			Starts:   at,
-			Phase:    meeting.Closed,
-			PhaseKey: "meetings.closed",
-		})
-
-		f.TaskBoard.AssignedToUser = append(f.TaskBoard.AssignedToUser, tasks.TaskRow{Overdue: i%3 == 0, Task: task.Task{
-			ID:          task.ID(id),
-			Description: title,
-			Due:         at.Format(time.DateOnly),
-			Assignee:    task.Party{Name: "Nguyễn Hữu Trạch", Unit: "Sở Tài chính"},
-			Assigner:    task.Party{Name: "Đỗ Khắc Tường"},
-		}})
-
-		f.Consultation.List = append(f.Consultation.List, protocol.MeetingSummary{
-			ID:           id,
-			Title:        title,
-			Purpose:      string(meeting.ForOpinions),
-			Starts:       at,
-			Ends:         at,
-			Consultation: protocol.ConsultationStatus{Stage: string(meeting.StageClosed), Asked: 19, Answered: 17, Questions: 2, Passed: 2},
-		})
-
-		shelf.Documents = append(shelf.Documents, agenda.DocumentRow{
-			ID:         meeting.DocumentID(id),
-			Title:      title,
-			PageCount:  i + 1,
-			UploadedAt: at,
-		})
-
-		f.Official.Entries = append(f.Official.Entries,
-			officialdocs.InboxEntry{MeetingTitle: title, IsExternal: true, Row: officialdocs.Row{
-				State:  official.Issued,
-				Target: officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Type: official.Notice}},
-				Number: fmt.Sprint(n-i, "/TB-UBND"),
-				Date:   at,
-			}},
-		)
+		assignTask(r, task.ID(id), recordTitle(i))
+		r.DoIn(meeting.SharedShelfID, apptest.Secretary, r.NewDocument("folder", meeting.DocumentID(id), recordTitle(i), 1))
 	}
-
-	return f
 }
 
-func TestEveryPlaceScrollsToTheLastOf5000Rows(t *testing.T) {
-	f := fakeWithRecords(5000)
-	for _, place := range placesWithRecords {
-		s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
-		s.OpenPlace(place)
-		s.RunQueuedWork()
-		list := screentest.FindAll[*table.Table](s)[0]
-		list.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
-		cells := list.Rows()[len(list.Rows())-1].Cells
-
-		last := slices.MaxFunc(cells, func(a, b table.Cell) int {
-			return strings.Count(a.Text, "Về việc") - strings.Count(b.Text, "Về việc")
-		}).Text
-		if shown := uitest.CountWholeTableRows(s.Window.Canvas()); len(list.Rows()) < 5000 || shown < 16 || !s.ShowsText(last) {
-			t.Errorf("%s shows %d of %d rows at its end; has %q: %t", place, shown, len(list.Rows()), last, s.ShowsText(last))
+// listOlderCopies makes the server list n meetings, polls and issued documents. Holding that many would take minutes.
+func listOlderCopies(r *apptest.Room, n int) {
+	withCopies := func(list []protocol.MeetingSummary) []protocol.MeetingSummary {
+		original := list[0]
+		for i := 1; i < n; i++ {
+			m := original
+			m.ID = fmt.Sprint(original.ID, "-", i)
+			m.Title = recordTitle(i)
+			m.Starts = m.Starts.AddDate(0, 0, -i)
+			m.Ends = m.Ends.AddDate(0, 0, -i)
+			m.Official = slices.Clone(m.Official)
+			for n := range m.Official {
+				m.Official[n].Number.Serial += i
+			}
+			list = append(list, m)
 		}
+		return list
 	}
+
+	apptest.Amend(r, protocol.ListMeetings, func(list *protocol.Meetings) {
+		list.Meetings = withCopies(list.Meetings)
+		list.NonMeetings = withCopies(list.NonMeetings)
+	})
+}
+
+func openAtDesk(r *apptest.Room) *apptest.Window {
+	return r.Open(apptest.Member, apptest.Mouse, apptest.Size(1366, 768))
+}
+
+func TestEveryPlaceScrollsToItsLastRow(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		addRecords(r)
+		listOlderCopies(r, 5000)
+		w := openAtDesk(r)
+
+		for place, rows := range map[shell.PlaceID]int{
+			shell.PlaceMeetings:  5000,
+			shell.PlaceOpinions:  5000,
+			shell.PlaceDocuments: 5000,
+			shell.PlaceTasks:     manyRecords,
+			shell.PlaceLibrary:   manyRecords,
+		} {
+			w.OpenPlace(place)
+			list := apptest.FindAll[*table.Table](w)[0]
+			w.Act(func() { list.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd}) })
+
+			cells := list.Rows()[len(list.Rows())-1].Cells
+			last := cells[slices.IndexFunc(cells, func(c table.Cell) bool { return strings.Contains(c.Text, "Về việc") })].Text
+			isVisible := slices.ContainsFunc(uitest.VisibleElements(w.Canvas), func(e uitest.Element) bool { return e.Text == last })
+			if shown := uitest.CountWholeTableRows(w.Canvas); len(list.Rows()) < rows || shown < 16 || !isVisible {
+				r.T.Errorf("%s shows %d of %d rows at its end; has %q: %t", place, shown, len(list.Rows()), last, isVisible)
+			}
+		}
+	})
 }
 
 // Every place with records is a table at the desk: it has at least 16 rows, opens a row, and exports what is selected.
 func TestPlacesAreTablesWithAMouse(t *testing.T) {
-	f := fakeWithRecords(40)
-	o := screentest.VietnameseOptions(1)
-	saved := 0
-	o.Preferences.Mouse = true
-	o.SaveFile = func(_ fyne.Window, _ string, data []byte, _ func(error)) {
-		saved = bytes.Count(data, []byte("\r\x00\n\x00"))
-	}
+	uitest.RequireDesktop(t)
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		addRecords(r)
+		listOlderCopies(r, manyRecords)
+		w := openAtDesk(r)
 
-	for _, place := range placesWithRecords {
-		t.Run(string(place), func(t *testing.T) {
-			s := screentest.New(t, f, o, fyne.NewSize(1366, 768))
-			s.OpenPlace(place)
-			s.RunQueuedWork()
-			s.AssertScreenshot("table-" + string(place))
-			if rows := uitest.CountWholeTableRows(s.Window.Canvas()); rows < 16 {
-				t.Errorf("%d rows are shown", rows)
+		places := []shell.PlaceID{shell.PlaceMeetings, shell.PlaceOpinions, shell.PlaceDocuments, shell.PlaceTasks, shell.PlaceLibrary}
+		for _, place := range places {
+			w.OpenPlace(place)
+			if rows := uitest.CountWholeTableRows(w.Canvas); rows < 16 {
+				r.T.Errorf("%s shows %d rows", place, rows)
 			}
 
-			uitest.TapRowCheckbox(s.Window.Canvas(), "Về việc số 2")
-			s.Tap(i18n.T("table.export_selected", "1"))
-			if saved != 2 {
-				t.Errorf("the file has %d lines, want the titles and one row", saved)
+			w.Act(func() { uitest.TapRowCheckbox(w.Canvas, recordTitle(0)) })
+			w.Tap(i18n.T("table.export_selected", "1"))
+			if saved := w.Desktop.TakeSaved(); len(saved) != 1 || bytes.Count(saved[0].Data, []byte("\r\x00\n\x00")) != 2 {
+				r.T.Errorf("%s: want a file with the titles and one row, got %q", place, saved)
 			}
 
-			s.Tap("Về việc số 2")
-			if len(s.Views()) != 3 {
-				t.Errorf("a row opens %s", s.TopViewTypeName())
+			w.Shell.HideToast()
+			w.Tap(recordTitle(0))
+			if w.PageCount() != 3 {
+				r.T.Errorf("a row of %s opens %q", place, w.Shell.TopView().Title())
 			}
-		})
-	}
+		}
+	})
 }

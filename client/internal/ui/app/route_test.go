@@ -1,4 +1,4 @@
-package app
+package app_test
 
 import (
 	"testing"
@@ -7,186 +7,204 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/client/internal/ui/uitest/screentest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
-// appUnderTest returns the App that the harness runs.
-func appUnderTest(s *screentest.Harness) *App { return screentest.ScreensOf[*App](s) }
+var presentedPage = route.PresentedPage{Meeting: apptest.MeetingID}
 
-// fakeRouteStore is an in-memory route store.
-type fakeRouteStore struct {
-	route     shell.SavedScreenLocation
-	saveCount int
-
-	isCovered, hasPicture bool
+// browserTab implements shell.Tab in memory.
+type browserTab struct {
+	location   shell.SavedScreenLocation
+	saveCount  int
+	hasPicture bool
 }
 
-func (s *fakeRouteStore) IsCovered() bool { return s.isCovered }
-func (s *fakeRouteStore) Uncover()        { s.isCovered = false }
-func (s *fakeRouteStore) DeletePicture()  { s.hasPicture = false }
+func (b *browserTab) option(s *apptest.Setup) { s.Tab = b }
 
-func (s *fakeRouteStore) StorePicture(fyne.Position, fyne.Size, time.Time) { s.hasPicture = true }
+func (*browserTab) IsCovered() bool { return false }
+func (*browserTab) Uncover()        {}
 
-func (s *fakeRouteStore) Load() (shell.SavedScreenLocation, bool) { return s.route, s.saveCount > 0 }
+func (b *browserTab) DeletePicture() { b.hasPicture = false }
 
-func (s *fakeRouteStore) Save(route shell.SavedScreenLocation) {
-	s.route = route
-	s.saveCount++
+func (b *browserTab) StorePicture(fyne.Position, fyne.Size, time.Time) { b.hasPicture = true }
+
+func (b *browserTab) Load() (shell.SavedScreenLocation, bool) {
+	return b.location, b.location.Person != ""
 }
 
-func withRouteStore(s shell.Tab) shell.Options {
-	o := screentest.VietnameseOptions(1)
-	o.Tab = s
-	return o
+func (b *browserTab) Save(location shell.SavedScreenLocation) {
+	b.location = location
+	b.saveCount++
 }
 
-// fakeWithoutAutoOpen returns a signed-in fake that opens no meeting automatically.
-func fakeWithoutAutoOpen() *screentest.Fake {
-	f := screentest.SignedInFake()
-	f.MeetingsView.AutoOpenID = ""
-	return f
+// installApp signs a person in on a device with a disk, and turns it off. restart turns it on again.
+func installApp(r *apptest.Room, person meeting.PersonID) (restart func() *controller.Controller) {
+	folder := r.T.TempDir()
+	restart = func() *controller.Controller { return r.NewDevice(func(o *device.Options) { o.CacheDir = folder }) }
+
+	c := restart()
+	r.SignInOn(c, person, false)
+	c.Device.Close()
+
+	return restart
 }
 
-func TestReopenedWindowRestoresRoute(t *testing.T) {
-	f := fakeWithoutAutoOpen()
-	at := &fakeRouteStore{}
-	s := screentest.New(t, f, withRouteStore(at), fyne.NewSize(800, 1200))
-	f.ReaderView.IsFollowingPresenter = true
-	f.ReaderView.Position = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
-	s.OpenAgenda("m1")
-	s.OpenReader("m1")
-	s.Update()
-	if want := (shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1", Viewport: at.route.Viewport}); at.route != want {
-		t.Errorf("saved route = %+v, want %+v", at.route, want)
-	}
+func TestReopenedWindowFollowsThePresenterOrReturnsToTheOwnPage(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		tab := &browserTab{}
+		h := &apptest.History{}
+		w := r.Open(apptest.Member, tab.option)
+		w.Go(presentedPage)
+		want := shell.SavedScreenLocation{Person: apptest.Member, Meeting: apptest.MeetingID, Viewport: tab.location.Viewport}
+		if tab.location != want {
+			r.T.Errorf("saved %+v, want %+v", tab.location, want)
+		}
 
-	f.ReaderView.IsFollowingPresenter = false
-	s.Update()
-	if !at.route.IsReadingIndependently || at.route.Position != f.ReaderView.Position {
-		t.Errorf("saved route while reading alone = %+v", at.route)
-	}
+		r.Do(apptest.Reporter, meeting.ShowPage{Item: apptest.BudgetItem, PageRef: meeting.PageRef{Document: apptest.Budget, Page: 3}})
+		w = r.Open(apptest.Member, tab.option, apptest.InBrowser(h))
+		expectAddress(w, h, 3, "/meeting/m/item/i2/document/d1/page/3")
 
-	saved := at.saveCount
-	s.Update()
-	if at.saveCount != saved {
-		t.Error("an unchanged route is saved again")
-	}
+		w.PressKey(fyne.KeyRight)
+		saveCount := tab.saveCount
+		w.Act(w.Shell.Update)
+		if tab.saveCount != saveCount {
+			r.T.Error("an unchanged location is saved again")
+		}
 
-	for name, c := range map[string]struct {
-		change func(*screentest.Fake, *shell.SavedScreenLocation)
-		depth  int // screens on the stack
-		reads  bool
-	}{
-		"apart":          {func(*screentest.Fake, *shell.SavedScreenLocation) {}, 3, true},
-		"following":      {func(_ *screentest.Fake, at *shell.SavedScreenLocation) { at.IsReadingIndependently = false }, 3, true},
-		"another person": {func(_ *screentest.Fake, at *shell.SavedScreenLocation) { at.Person = "other" }, 1, false},
-		"the list": {func(_ *screentest.Fake, at *shell.SavedScreenLocation) {
-			*at = shell.SavedScreenLocation{Person: at.Person}
-		}, 1, false},
-		"the agenda": {func(_ *screentest.Fake, at *shell.SavedScreenLocation) {
-			*at = shell.SavedScreenLocation{Person: at.Person, Address: "/meeting/m1"}
-		}, 2, false},
-		"nothing is shown": {func(f *screentest.Fake, at *shell.SavedScreenLocation) {
-			f.ReaderView.Position = agenda.Position{}
-			at.IsReadingIndependently = false
-		}, 2, false},
-		"the document is gone": {
-			func(f *screentest.Fake, _ *shell.SavedScreenLocation) { f.CommandErr = device.NewError("not_found") },
-			2,
-			false,
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := fakeWithoutAutoOpen()
-			f.MeetingView.Status.ConnState = session.ConnLive
-			f.ReaderView.IsFollowingPresenter = true
-			f.ReaderView.Position = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
-			was := *at
-			c.change(f, &was.route)
-			s := screentest.New(t, f, withRouteStore(&was), fyne.NewSize(800, 1200))
-			if _, reads := s.TopView().(*readerscreen.Page); len(s.Views()) != c.depth || reads != c.reads {
-				t.Errorf("%d views, reader on top = %v", len(s.Views()), reads)
+		w = r.Open(apptest.Member, tab.option, apptest.InBrowser(h))
+		expectAddress(w, h, 3, "/meeting/m/item/i2/document/d1/page/4")
+	})
+}
+
+func TestReopenedWindowRestoresWhatStillExists(t *testing.T) {
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		reading := func(person meeting.PersonID, document meeting.DocumentID) shell.SavedScreenLocation {
+			page := meeting.PageRef{Document: document, Version: 1, Page: 4}
+			return shell.SavedScreenLocation{
+				Person:                 person,
+				Meeting:                apptest.MeetingID,
+				IsReadingIndependently: true,
+				Position:               agenda.Position{Item: apptest.BudgetItem, Place: page},
 			}
+		}
+
+		for name, c := range map[string]struct {
+			saved shell.SavedScreenLocation
+			want  string
+		}{
+			"a document":           {reading(apptest.Member, apptest.Budget), "/meeting/m/item/i2/document/d1/page/4"},
+			"another person":       {reading(apptest.Guest, apptest.Budget), ""},
+			"the document is gone": {reading(apptest.Member, "gone"), "/meeting/m"},
+			"home":                 {shell.SavedScreenLocation{Person: apptest.Member}, ""},
+			"the agenda":           {shell.SavedScreenLocation{Person: apptest.Member, Address: "/meeting/m"}, "/meeting/m"},
+			"nothing is presented": {shell.SavedScreenLocation{Person: apptest.Member, Meeting: apptest.MeetingID}, "/meeting/m"},
+		} {
+			h := &apptest.History{}
+			tab := &browserTab{location: c.saved}
+			w := r.Open(apptest.Member, tab.option, apptest.InBrowser(h))
+			if h.Address != c.want || (c.want == "/meeting/m" && w.PageCount() != 2) {
+				r.T.Errorf("%s: %d pages, with the address %q", name, w.PageCount(), h.Address)
+			}
+		}
+	})
+}
+
+func TestNavigationWhileConnectingCancelsTheRestore(t *testing.T) {
+	for name, navigates := range map[string]bool{"waits": false, "navigates": true} {
+		t.Run(name, func(t *testing.T) {
+			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+				restart := installApp(r, apptest.Member)
+				r.OpenSitting()
+				r.Stall()
+
+				tab := &browserTab{location: shell.SavedScreenLocation{Person: apptest.Member, Meeting: apptest.MeetingID}}
+				w := r.Show(restart(), tab.option)
+				if w.PageCount() != 2 {
+					r.T.Fatalf("%d pages while connecting", w.PageCount())
+				}
+
+				want := budgetDocument
+				if navigates {
+					w.Back()
+					want = i18n.T("place.home")
+				}
+
+				r.Reconnect()
+				expectPage(w, want)
+				if isSaved := tab.location.Meeting != ""; isSaved == navigates {
+					r.T.Errorf("saved %+v", tab.location)
+				}
+			})
 		})
 	}
 }
 
-// Navigating while the client is still connecting cancels the restore.
-func TestNavigationCancelsRouteRestore(t *testing.T) {
-	f := fakeWithoutAutoOpen()
-	f.MeetingView.Status.ConnState = session.ConnConnecting
-	f.ReaderView.Position = agenda.Position{}
-	at := &fakeRouteStore{route: shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1"}, saveCount: 1}
-
-	s := screentest.New(t, f, withRouteStore(at), fyne.NewSize(800, 1200))
-	if len(s.Views()) != 2 || appUnderTest(s).routeToRestore == nil {
-		t.Fatalf("%d views while connecting", len(s.Views()))
-	}
-
-	s.Pop()
-	s.Update()
-	f.ReaderView.Position = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
-	f.MeetingView.Status.ConnState = session.ConnLive
-	s.Update()
-	if _, reads := s.TopView().(*readerscreen.Page); reads || at.route.Meeting != "" {
-		t.Errorf("the route was restored after navigation; saved route = %+v", at.route)
-	}
-}
-
 func TestReopenedWindowRestoresPlaceAndTab(t *testing.T) {
-	for _, address := range []string{"/tasks", "/library", "/meeting/m/tab/people"} {
-		f := screentest.SignedInFake()
-		store := &fakeRouteStore{}
-		f.MeetingsView.AutoOpenID = "m"
-		before := screentest.New(t, f, withRouteStore(store), fyne.NewSize(800, 1200))
-		appUnderTest(before).openAddress(address)
-		before.Update()
-		after := screentest.New(t, f, withRouteStore(store), fyne.NewSize(800, 1200))
-		after.Update()
-		if appUnderTest(after).Address() != address {
-			t.Errorf("%s is reopened as %q", address, appUnderTest(after).Address())
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		for _, address := range []string{"/tasks", "/library", "/meeting/m/tab/people"} {
+			tab := &browserTab{}
+			r.Open(apptest.Member, tab.option, apptest.InBrowser(&apptest.History{Request: address}))
+
+			h := &apptest.History{}
+			w := r.Open(apptest.Member, tab.option, apptest.InBrowser(h))
+			expectAddress(w, h, 2, address)
 		}
-	}
+	})
 }
 
 func TestPictureIsStoredOnlyOfAnOrdinaryPage(t *testing.T) {
-	for name, change := range map[string]func(*screentest.Fake, *screentest.Harness){
-		"restricted item": func(f *screentest.Fake, _ *screentest.Harness) { f.ReaderView.ItemRow.Restricted = true },
-		"confidential":    func(f *screentest.Fake, _ *screentest.Harness) { f.ReaderView.Document.Handling.Watermark = true },
-		"erased":          func(f *screentest.Fake, _ *screentest.Harness) { f.ReaderView.DocumentHash = "" },
-		"dialog":          func(_ *screentest.Fake, s *screentest.Harness) { s.Confirm(widget.Confirmation{Title: "?"}, func() {}) },
-		"another screen":  func(_ *screentest.Fake, s *screentest.Harness) { s.Pop() },
+	for name, change := range map[string]func(*apptest.Window){
+		"restricted item": func(w *apptest.Window) {
+			audience := []meeting.PersonID{apptest.Member, apptest.Reporter}
+			w.Do(apptest.Secretary, meeting.SetAudience{ID: apptest.BudgetItem, Restricted: true, Audience: audience})
+		},
+		"confidential": func(w *apptest.Window) {
+			handling := meeting.Handling{Watermark: true}
+			w.Do(apptest.Secretary, meeting.SetDocumentHandling{Item: apptest.BudgetItem, Document: apptest.Budget, Handling: handling})
+		},
+		"erased": func(w *apptest.Window) {
+			hash := w.State().Contents[apptest.BudgetItem].Documents[0].LatestVersion().Hash
+			erase := protocol.EraseFileRequest{Reason: "Nhầm", Places: 1}
+			apptest.Fetch(w.Room, apptest.Secretary, protocol.RequestErasure.With(erase, hash))
+		},
+		"dialog": func(w *apptest.Window) {
+			w.Shell.Confirm(widget.Confirmation{Title: "?"}, func() {})
+			w.Act(w.Shell.Update)
+		},
+		"another screen": (*apptest.Window).Back,
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := fakeWithoutAutoOpen()
-			tab := &fakeRouteStore{}
-			s := screentest.New(t, f, withRouteStore(tab), fyne.NewSize(800, 1200))
-			s.OpenReader("m1")
+			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+				r.OpenSitting()
+				tab := &browserTab{}
+				w := r.Open(apptest.Member, tab.option, apptest.Portrait)
+				w.Go(presentedPage)
+				w.App.SaveScreen()
+				if !tab.hasPicture {
+					r.T.Fatal("no picture is stored")
+				}
 
-			for view := s.TopView().(*readerscreen.Page).PageView(); view.IsLoading() && s.RunOneQueuedFunc(time.Minute); {
-			}
+				change(w)
+				if tab.hasPicture {
+					r.T.Error("the picture is kept")
+				}
 
-			appUnderTest(s).SaveScreen()
-			if !tab.hasPicture {
-				t.Fatal("no picture is stored")
-			}
-
-			change(f, s)
-			s.Update()
-			if tab.hasPicture {
-				t.Error("the picture is kept")
-			}
-
-			appUnderTest(s).SaveScreen()
-			if tab.hasPicture {
-				t.Error("a new picture is stored")
-			}
+				w.App.SaveScreen()
+				if tab.hasPicture {
+					r.T.Error("a new picture is stored")
+				}
+			})
 		})
 	}
 }

@@ -1,70 +1,86 @@
-package app
+package app_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestDelegateScreensNameEveryControl(t *testing.T) {
-	reader := func(keys string) func(*screentest.Harness) {
-		return func(s *screentest.Harness) {
-			s.OpenReader("m")
-			s.TypeText(keys)
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := r.Open(apptest.Member)
+		reader := func(keys string) func() {
+			return func() {
+				w.Go(presentedPage)
+				w.Type(keys)
+			}
 		}
+
+		for _, screen := range []struct {
+			name string
+			open func()
+		}{
+			{"home", func() { w.OpenPlace(shell.PlaceHome) }},
+			{"agenda", func() {}},
+			{"item", func() { w.Go(route.Meeting{ID: apptest.MeetingID, Item: apptest.BudgetItem}) }},
+			{"settings", func() { w.Go(route.Settings{}) }},
+			{"reader", reader("")},
+			{"pen", reader("p")},
+			{"pages", reader("g")},
+			{"search", reader("/")},
+			{"large text", reader("t")},
+		} {
+			for _, size := range []apptest.Option{apptest.Phone, apptest.Size(1180, 820)} {
+				w.Restart(size)
+				screen.open()
+				expectNamedControls(w, screen.name)
+			}
+		}
+	})
+}
+
+func expectNamedControls(w *apptest.Window, screen string) {
+	w.T.Helper()
+	reader := uitest.NewScreenReader(w.T, w.Canvas, w.Shell.AccessibleScreen)
+	if len(reader.Lines()) < 4 || reader.Focused() == "" {
+		w.T.Errorf("%s: the focus is on %q in %q", screen, reader.Focused(), reader.Lines())
 	}
 
-	for name, open := range map[string]func(*screentest.Harness){
-		"meetings": func(*screentest.Harness) {}, "agenda": func(s *screentest.Harness) { s.OpenAgenda("m") },
-		"item":     func(s *screentest.Harness) { appUnderTest(s).Agenda.OpenItem("m", "i2") },
-		"settings": func(s *screentest.Harness) { s.OpenSettings() },
-		"reader":   reader(""), "pen": reader("p"), "pages": reader("g"), "search": reader("/"), "large text": reader("t"),
-	} {
-		for _, size := range []fyne.Size{screentest.PhoneSize, fyne.NewSize(1180, 820)} {
-			t.Run(name, func(t *testing.T) {
-				s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), size)
-				open(s)
-
-				r := uitest.NewScreenReader(t, s.Window.Canvas(), s.AccessibleScreen)
-				if len(r.Lines()) < 4 || r.Focused() == "" {
-					t.Errorf("the focus is on %q in %q", r.Focused(), r.Lines())
-				}
-
-				for n := range r.Tree.All() {
-					// A button with an unknown icon gets the icon's identifier, such as "chevron-up".
-					if n.Name == "" ||
-						(n.Role == a11y.RoleButton && strings.Trim(n.Name, "abcdefghijklmnopqrstuvwxyz-2") == "" && n.Name != "2") {
-						t.Errorf("a %s is named %q in %q", n.Role, n.Name, r.Lines())
-					}
-				}
-			})
+	for n := range reader.Tree.All() {
+		// A button with an unknown icon gets the icon's identifier, such as "chevron-up".
+		isIconName := n.Role == a11y.RoleButton && strings.Trim(n.Name, "abcdefghijklmnopqrstuvwxyz-2") == "" && n.Name != "2"
+		if n.Name == "" || isIconName {
+			w.T.Errorf("%s: a %s is named %q in %q", screen, n.Role, n.Name, reader.Lines())
 		}
 	}
 }
 
 func TestPageTurnsAndSpeakersAreAnnouncedOnce(t *testing.T) {
-	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(1180, 820))
-	s.OpenReader("m")
-	r := uitest.NewScreenReader(t, s.Window.Canvas(), s.AccessibleScreen)
-	r.Announced = nil
-	f.ReaderView.Page++
-	f.FloorView.Speaker.PersonRow = device.PersonRow{ID: "ngan", Name: "Ngân"}
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := r.Open(apptest.Member, apptest.Size(1180, 820))
+		w.Go(presentedPage)
+		reader := uitest.NewScreenReader(r.T, w.Canvas, w.Shell.AccessibleScreen)
+		reader.Announced = nil
 
-	for range 2 {
-		s.Update()
-		r.Update()
-	}
+		r.Do(apptest.Chair, meeting.GiveFloor{Item: apptest.BudgetItem, To: apptest.ViceChair})
+		r.Do(apptest.Reporter, meeting.ShowPage{Item: apptest.BudgetItem, PageRef: meeting.PageRef{Document: apptest.Budget, Page: 7}})
+		for range 2 {
+			w.Act(w.Shell.Update)
+			reader.Update()
+		}
 
-	if want := []string{i18n.T("a11y.speaker", "Ngân"), r.Find("page").Name}; !slices.Equal(r.Announced, want) {
-		t.Errorf("got %q, want %q", r.Announced, want)
-	}
+		if want := []string{i18n.T("a11y.speaker", "Lưu Thị Hoài Ngân"), reader.Find("page").Name}; !slices.Equal(reader.Announced, want) {
+			r.T.Errorf("got %q, want %q", reader.Announced, want)
+		}
+	})
 }

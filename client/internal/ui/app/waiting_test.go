@@ -1,53 +1,91 @@
 package app_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
-	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/feature/sitting/requests"
-	"phonghop/client/internal/ui/app"
+	"fyne.io/fyne/v2/test"
+
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/reader/readerscreen"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/sitting/chairscreen"
 	"phonghop/client/internal/ui/uitest"
-	"phonghop/client/internal/ui/uitest/screentest"
+	"phonghop/shared/domain/floor"
+	"phonghop/shared/domain/meeting"
 )
 
 func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
-	o := screentest.VietnameseOptions(1)
-	f := screentest.FakeWithAttendance(false)
-	f.ReaderView.Waiting = screentest.SampleWaiting()
-	f.AnnouncementRows = []requests.Announcement{{ID: "n", SenderName: "Lan", Text: "Còn 5 phút"}}
-
-	s := screentest.New(t, f, o, screentest.PhoneSize)
-	a := screentest.ScreensOf[*app.App](s)
-	isOther := func(e uitest.Element) bool {
-		return !strings.HasSuffix(e.Kind, "Bar") || !strings.Contains(e.Text, "12/19")
-	}
-	for _, open := range []func(string){a.Agenda.Open, a.Reader.Open, a.Attendance.Open, func(id string) { a.Agenda.OpenItem(id, "i2") }} {
-		open("m")
-		screentest.AssertWaitingIsVisible(t, s.Window.Canvas())
-		if n := len(slices.DeleteFunc(uitest.VisibleElements(s.Window.Canvas()), isOther)); n != 1 {
-			t.Errorf("%s has %d bars", s.TopViewTypeName(), n)
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		r.Do(apptest.Chair, meeting.EnableQuestions{On: true})
+		people := []meeting.PersonID{apptest.ViceChair, apptest.Member, apptest.Reporter, apptest.Secretary}
+		for _, person := range people {
+			r.Do(person, meeting.RequestFloor{Item: apptest.BudgetItem, Type: floor.NewPoint})
 		}
-	}
+		for i, person := range people[:3] {
+			id := floor.QuestionID(fmt.Sprint("q", i))
+			r.Do(person, meeting.AskQuestion{Item: apptest.BudgetItem, Question: id, To: apptest.Chair, Text: "Nguồn vốn?"})
+		}
+		for _, person := range people[:2] {
+			r.Do(person, meeting.RequestPresenter{Item: apptest.BudgetItem})
+		}
 
-	s.AssertScreenshot("waiting-item-phone")
-	screentest.FindAll[*chairscreen.WaitingBar](s)[0].Tapped(nil)
-	if s.TopViewTypeName() != "*readerscreen.Page" {
-		t.Error("a tap does not open the console")
-	}
+		r.Do(apptest.Secretary, meeting.Announce{Notice: "n", To: apptest.Chair, Text: "Còn 5 phút"})
+		prepareVote(r)
+		r.Do(apptest.Chair, meeting.OpenVote{Item: apptest.BudgetItem, Vote: "v"})
+		voteInFavour(r, apptest.Chair, apptest.Member)
+
+		w := r.Open(apptest.Chair, apptest.Phone)
+		w.OpenPlace(shell.PlaceHome)
+		for _, page := range []route.Route{
+			meetingPage,
+			route.Reader{Meeting: apptest.MeetingID},
+			route.Attendance{Meeting: apptest.MeetingID},
+			route.Meeting{ID: apptest.MeetingID, Item: apptest.BudgetItem},
+		} {
+			w.Go(page)
+			bars := slices.DeleteFunc(uitest.VisibleElements(w.Canvas), func(e uitest.Element) bool {
+				return !strings.HasSuffix(e.Kind, "Bar") || !strings.Contains(e.Text, "2/4")
+			})
+			if len(bars) != 1 {
+				r.T.Errorf("%T has %d bars among %q", page, len(bars), w.Texts())
+				continue
+			}
+
+			for _, count := range []string{"4", "3", "2", "1"} {
+				if !slices.Contains(strings.Fields(bars[0].Text), count) {
+					r.T.Errorf("%T: the count %s is missing from %q", page, count, bars[0].Text)
+				}
+			}
+		}
+
+		w.ExpectSnapshot("waiting-item-phone")
+		w.Act(func() { test.Tap(apptest.FindAll[*chairscreen.WaitingBar](w)[0]) })
+		if page, ok := w.Shell.TopView().(*readerscreen.Page); !ok || !page.IsConsole() {
+			r.T.Error("a tap does not open the console")
+		}
+	})
 }
 
 func TestOpenConclusionIsNotListedAsWaiting(t *testing.T) {
-	for drafts, wantBars := range map[int]int{1: 0, 2: 1} {
-		f := screentest.FakeWithConclusion("Thống nhất.")
-		f.ConclusionView.CanApprove = true
-		f.ReaderView.Waiting = agenda.WaitingForChair{Meeting: "m", DraftConclusions: drafts}
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-		screentest.ScreensOf[*app.App](s).Minutes.OpenConclusion("m", "i2")
-		if got := len(screentest.FindAll[*chairscreen.WaitingBar](s)); got != wantBars {
-			t.Errorf("%d drafts: %d bars, want %d", drafts, got, wantBars)
+	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		r.Do(apptest.Secretary, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: "Thống nhất."})
+		w := r.Open(apptest.Chair)
+		w.OpenPlace(shell.PlaceHome)
+		w.Go(meetingPage)
+		w.Go(route.Conclusion{Meeting: apptest.MeetingID, Item: apptest.BudgetItem})
+		if n := len(apptest.FindAll[*chairscreen.WaitingBar](w)); n != 0 {
+			r.T.Errorf("%d bars for the draft that is open", n)
 		}
-	}
+
+		r.Do(apptest.Secretary, meeting.RecordConclusion{Item: apptest.ReportItem, Text: "Ghi nhận."})
+		if n := len(apptest.FindAll[*chairscreen.WaitingBar](w)); n != 1 {
+			r.T.Errorf("%d bars for another draft", n)
+		}
+	})
 }
