@@ -32,7 +32,7 @@ func TestChairNeedsFewTaps(t *testing.T) {
 		"a member has not voted": {[]meeting.PersonID{apptest.ViceChair, apptest.Reporter}, "vote.chair.close_and_announce"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+			apptest.Run(t, func(r *apptest.Room) {
 				r.OpenSitting()
 				prepareVote(r)
 				r.Do(apptest.Member, meeting.RequestFloor{Item: apptest.BudgetItem, Type: floor.NewPoint})

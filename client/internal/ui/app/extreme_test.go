@@ -60,7 +60,7 @@ func openExtremeSitting(r *apptest.Room) {
 
 func TestExtremeDataIsNotClipped(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		openExtremeSitting(r)
 		w := r.Open(apptest.Member)
 
@@ -77,7 +77,7 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, scale := range []float32{1, 2} {
 		t.Run(fmt.Sprint(scale), func(t *testing.T) {
-			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+			apptest.Run(t, func(r *apptest.Room) {
 				r.OpenSitting()
 				w := r.Show(r.NewDevice(nil), apptest.Phone, func(s *apptest.Setup) { s.Preferences.Scale = scale })
 				check := func(name string) {

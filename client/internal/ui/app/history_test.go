@@ -35,7 +35,7 @@ func assignTask(r *apptest.Room, id task.ID, description string) {
 }
 
 func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		const bookmark = "/meeting/past/item/i1/document/d/page/6"
 		holdPastMeeting(r)
 		r.OpenSitting()
@@ -61,7 +61,7 @@ func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
 
 // The browser's Back calls GoBack, and Android's back gesture sends a key.
 func TestBackClosesADialogFirst(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		w := r.Open(apptest.Member)
 
@@ -92,7 +92,7 @@ func withoutDesk(loaded *[]string) apptest.Option {
 }
 
 func TestProgramWithoutDeskLoadsItUnlessOffline(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		var loaded []string
 		w := r.Open(apptest.Secretary, withoutDesk(&loaded))
 		w.OpenPlace(shell.PlaceMeetings)
@@ -110,7 +110,7 @@ func TestProgramWithoutDeskLoadsItUnlessOffline(t *testing.T) {
 }
 
 func TestProgramWithoutDeskLoadsItWhileStillConnecting(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		var loaded []string
 		restart := installApp(r, apptest.Secretary)
 		r.Stall()
@@ -124,7 +124,7 @@ func TestProgramWithoutDeskLoadsItWhileStillConnecting(t *testing.T) {
 }
 
 func TestProgramWithoutDeskKeepsTheSectionOfTheAdministration(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		var loaded []string
 		w := r.Open(apptest.Secretary, withoutDesk(&loaded), apptest.InBrowser(&apptest.History{Request: "/admin/backups"}))
 		w.OpenPlace(shell.PlaceAdministration)
@@ -136,7 +136,7 @@ func TestProgramWithoutDeskKeepsTheSectionOfTheAdministration(t *testing.T) {
 
 // The program without the desk requests these addresses for the forms of official documents.
 func TestLoadingTheDeskReturnsToTheDocuments(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		r.SendConsultation("p", "Kế hoạch")
 
@@ -154,7 +154,7 @@ func TestLoadingTheDeskReturnsToTheDocuments(t *testing.T) {
 }
 
 func TestTabOfAMeetingHasAnAddress(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		h := &apptest.History{Request: "/meeting/m/tab/notes"}
 		w := r.Open(apptest.Member, apptest.InBrowser(h))
@@ -166,7 +166,7 @@ func TestTabOfAMeetingHasAnAddress(t *testing.T) {
 }
 
 func TestTasksAndPollsHaveAddresses(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		assignTask(r, "t1", "Rà soát quỹ đất")
 		r.SendConsultation("p1", "Kế hoạch phòng, chống thiên tai")
 		h := &apptest.History{}
@@ -181,7 +181,7 @@ func TestTasksAndPollsHaveAddresses(t *testing.T) {
 }
 
 func TestEveryPlaceHasAnAddressAndLeadsBackHome(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		h := &apptest.History{}
 		w := r.Open(apptest.Member, apptest.InBrowser(h))
 
@@ -203,7 +203,7 @@ func TestEveryPlaceHasAnAddressAndLeadsBackHome(t *testing.T) {
 }
 
 func TestNavigationAsksBeforeDiscardingAForm(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		w := r.Open(apptest.Secretary)
 		w.Go(route.NewMeeting{})

@@ -34,7 +34,7 @@ func expectPage(w *apptest.Window, text string) {
 }
 
 func TestDeskOpensADocumentInTheReader(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.DraftMeeting()
 		w := r.Open(apptest.Secretary, apptest.Mouse, apptest.Size(1366, 768))
 		w.Go(meetingPage)
@@ -67,7 +67,7 @@ func tapHit(w *apptest.Window, index int) {
 }
 
 func TestSearchHitOpensItsPageOnceTheMeetingHasLoaded(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		h := &apptest.History{}
 		w := searchPastMeeting(r, h)
 
@@ -95,7 +95,7 @@ func TestSearchHitOpensItsPageOnceTheMeetingHasLoaded(t *testing.T) {
 }
 
 func TestLeavingBeforeASearchHitHasLoadedCancelsIt(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		h := &apptest.History{}
 		w := searchPastMeeting(r, h)
 
@@ -111,7 +111,7 @@ func TestLeavingBeforeASearchHitHasLoadedCancelsIt(t *testing.T) {
 }
 
 func TestEachSignInStageShowsItsScreen(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := r.Show(r.NewDevice(nil))
 		w.Fill(i18n.T("join.address"), r.URL)
@@ -135,7 +135,7 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 }
 
 func TestLeavingAMeetingThatBeganMeanwhileStopsAtHome(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		w := r.Open(apptest.Member)
 		w.Go(meetingPage)

@@ -77,7 +77,7 @@ func openAtDesk(r *apptest.Room) *apptest.Window {
 }
 
 func TestEveryPlaceScrollsToItsLastRow(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		addRecords(r)
 		listOlderCopies(r, 5000)
 		w := openAtDesk(r)
@@ -106,7 +106,7 @@ func TestEveryPlaceScrollsToItsLastRow(t *testing.T) {
 // Every place with records is a table at the desk: it has at least 16 rows, opens a row, and exports what is selected.
 func TestPlacesAreTablesWithAMouse(t *testing.T) {
 	uitest.RequireDesktop(t)
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		addRecords(r)
 		listOlderCopies(r, manyRecords)
 		w := openAtDesk(r)

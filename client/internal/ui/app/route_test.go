@@ -58,7 +58,7 @@ func installApp(r *apptest.Room, person meeting.PersonID) (restart func() *contr
 }
 
 func TestReopenedWindowFollowsThePresenterOrReturnsToTheOwnPage(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		tab := &browserTab{}
 		h := &apptest.History{}
@@ -86,7 +86,7 @@ func TestReopenedWindowFollowsThePresenterOrReturnsToTheOwnPage(t *testing.T) {
 }
 
 func TestReopenedWindowRestoresWhatStillExists(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		reading := func(person meeting.PersonID, document meeting.DocumentID) shell.SavedScreenLocation {
 			page := meeting.PageRef{Document: document, Version: 1, Page: 4}
@@ -122,7 +122,7 @@ func TestReopenedWindowRestoresWhatStillExists(t *testing.T) {
 func TestNavigationWhileConnectingCancelsTheRestore(t *testing.T) {
 	for name, navigates := range map[string]bool{"waits": false, "navigates": true} {
 		t.Run(name, func(t *testing.T) {
-			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+			apptest.Run(t, func(r *apptest.Room) {
 				restart := installApp(r, apptest.Member)
 				r.OpenSitting()
 				r.Stall()
@@ -150,7 +150,7 @@ func TestNavigationWhileConnectingCancelsTheRestore(t *testing.T) {
 }
 
 func TestReopenedWindowRestoresPlaceAndTab(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		for _, address := range []string{"/tasks", "/library", "/meeting/m/tab/people"} {
 			tab := &browserTab{}
@@ -185,7 +185,7 @@ func TestPictureIsStoredOnlyOfAnOrdinaryPage(t *testing.T) {
 		"another screen": (*apptest.Window).Back,
 	} {
 		t.Run(name, func(t *testing.T) {
-			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+			apptest.Run(t, func(r *apptest.Room) {
 				r.OpenSitting()
 				tab := &browserTab{}
 				w := r.Open(apptest.Member, tab.option, apptest.Portrait)

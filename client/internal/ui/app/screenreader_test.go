@@ -15,7 +15,7 @@ import (
 )
 
 func TestDelegateScreensNameEveryControl(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := r.Open(apptest.Member)
 		reader := func(keys string) func() {
@@ -65,7 +65,7 @@ func expectNamedControls(w *apptest.Window, screen string) {
 }
 
 func TestPageTurnsAndSpeakersAreAnnouncedOnce(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := r.Open(apptest.Member, apptest.Size(1180, 820))
 		w.Go(presentedPage)

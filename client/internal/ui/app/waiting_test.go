@@ -19,7 +19,7 @@ import (
 )
 
 func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		r.Do(apptest.Chair, meeting.EnableQuestions{On: true})
 		people := []meeting.PersonID{apptest.ViceChair, apptest.Member, apptest.Reporter, apptest.Secretary}
@@ -72,7 +72,7 @@ func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
 }
 
 func TestOpenConclusionIsNotListedAsWaiting(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		r.Do(apptest.Secretary, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: "Thống nhất."})
 		w := r.Open(apptest.Chair)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
@@ -95,16 +94,4 @@ func (r *ScreenReader) PressButton(prefix string) {
 	r.MoveTo("button " + prefix)
 	r.Press(r.focusID)
 	r.Update()
-}
-
-// WaitFor runs background work until the name of a node contains text, or fails the test.
-func (r *ScreenReader) WaitFor(text string, pump RunQueuedFunc) {
-	r.t.Helper()
-	for deadline := time.Now().Add(maxWaitForIdleScreen); time.Now().Before(deadline); pump(pollInterval) {
-		r.Update()
-		if strings.Contains(strings.Join(r.Lines(), "\n"), text) {
-			return
-		}
-	}
-	r.t.Fatalf("no %q in %q", text, r.Lines())
 }

@@ -2,17 +2,14 @@ package uitest
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"image"
 	"image/draw"
 	"image/png"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 )
@@ -26,48 +23,25 @@ const (
 // positionsHeader is the first line of a snapshot that holds positions, sizes and colours.
 const positionsHeader = "# positions\n"
 
-// These constants limit how long a test waits for background work. The limits apply only to time in which no work is
-// running, so a slow or busy machine cannot make a test fail.
-const (
-	pollInterval           = 20 * time.Millisecond
-	idleTimeBeforeCompare  = 500 * time.Millisecond // without any activity, before a screen is saved; longer than the UI's debounce timers
-	idleTimeBeforeMismatch = 3 * time.Second        // in total, before a difference is reported
-	maxWaitForIdleScreen   = 2 * time.Minute        // for a screen that never becomes idle
-)
-
-// RunQueuedFunc runs one function that is queued for the UI goroutine. The wait argument is the longest time to wait
-// for such a function. The result reports whether a function was run.
-type RunQueuedFunc func(wait time.Duration) bool
-
 // AssertSnapshot compares c with the text snapshot testdata/NAME.snap. A mismatch prints a diff and saves the screen as
 // testdata/failed/NAME.png.
 //
-// For a screen that loads in the background, pump must run its queued work; otherwise it is nil. If screenshots are not
-// compared in this run, AssertSnapshot only drains that queue. Call it on the UI goroutine.
-func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc) {
+// It does nothing if screenshots are not compared in this run. Call it on the UI goroutine.
+func AssertSnapshot(t testing.TB, name string, c fyne.Canvas) {
 	t.Helper()
 	if !ComparesScreenshots {
-		for pump != nil && pump(30*time.Millisecond) {
-		}
 		return
-	}
-
-	g := readGolden(name)
-	update := os.Getenv(updateSnapshotsEnvVar) != ""
-
-	renderDir := os.Getenv(screenshotDirEnvVar)
-	if update || renderDir != "" {
-		WaitUntilIdle(pump)
 	}
 
 	SaveScreenshot(t, name, c)
 
 	var err error
-	if update {
-		err = errors.Join(err, g.update(c))
-	} else if diff := g.waitForMatch(c, pump); diff != "" {
+	g := readGolden(name)
+	if os.Getenv(updateSnapshotsEnvVar) != "" {
+		err = g.update(c)
+	} else if diff := g.diff(c); diff != "" {
 		failed := filepath.Join("testdata", "failed", name+".png")
-		err = errors.Join(err, writePNG(".", failed, c.Capture()))
+		err = writePNG(".", failed, c.Capture())
 		actual, _ := filepath.Abs(failed)
 		t.Errorf("%s\nThe actual screen is in %s. If the change is intended, run `make snapshots`.", diff, actual)
 	}
@@ -114,31 +88,6 @@ func (g goldenSnapshot) diff(c fyne.Canvas) string {
 	return ""
 }
 
-// waitForMatch runs background work until the canvas c matches the golden snapshot. If the canvas never matches,
-// waitForMatch returns the remaining difference.
-func (g goldenSnapshot) waitForMatch(c fyne.Canvas, pump RunQueuedFunc) string {
-	if pump == nil {
-		return g.diff(c)
-	}
-
-	var idle time.Duration
-	for deadline := time.Now().Add(maxWaitForIdleScreen); ; {
-		for pump(0) {
-		}
-
-		diff := g.diff(c)
-		if diff == "" || idle >= idleTimeBeforeMismatch || time.Now().After(deadline) {
-			return diff
-		}
-
-		for idle < idleTimeBeforeMismatch && time.Now().Before(deadline) && !pump(pollInterval) {
-			if !otherGoroutinesRunning() {
-				idle += pollInterval
-			}
-		}
-	}
-}
-
 // update rewrites the snapshot, even if it is unchanged: `make snapshots` deletes the files that no test has written.
 func (g goldenSnapshot) update(c fyne.Canvas) error {
 	text := outline(c, g.hasPositions)
@@ -146,25 +95,6 @@ func (g goldenSnapshot) update(c fyne.Canvas) error {
 		text = positionsHeader + text
 	}
 	return writeFile(".", g.path, []byte(text))
-}
-
-// WaitUntilIdle runs background work until no new work has arrived for the duration idleTimeBeforeCompare.
-func WaitUntilIdle(pump RunQueuedFunc) {
-	var idle time.Duration
-	for deadline := time.Now().Add(maxWaitForIdleScreen); pump != nil && idle < idleTimeBeforeCompare && time.Now().Before(deadline); {
-		idle += pollInterval
-		if pump(pollInterval) || otherGoroutinesRunning() {
-			idle = 0
-		}
-	}
-}
-
-// otherGoroutinesRunning reports whether any goroutine except the caller has work to do. It reads a dump of all stacks.
-// The dump pauses running goroutines, so they appear in it as "runnable".
-func otherGoroutinesRunning() bool {
-	stacks := make([]byte, 1<<18)
-	stacks = stacks[:runtime.Stack(stacks, true)]
-	return bytes.Contains(stacks, []byte(" [runnable")) || bytes.Contains(stacks, []byte(" [GC assist"))
 }
 
 // diffLines lists the lines that occur in want or in got but not in both, with their line numbers.

@@ -7,7 +7,6 @@ import (
 	"os"
 	"strings"
 	"testing"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -64,9 +63,9 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 	w.Resize(fyne.NewSize(200, 200))
 	s.canvas = w.Canvas()
 	t.Setenv(updateSnapshotsEnvVar, "1")
-	AssertSnapshot(t, "sample", s.canvas, nil)
+	AssertSnapshot(t, "sample", s.canvas)
 	t.Setenv(updateSnapshotsEnvVar, "")
-	AssertSnapshot(t, "sample", s.canvas, nil)
+	AssertSnapshot(t, "sample", s.canvas)
 
 	return s
 }
@@ -79,7 +78,7 @@ func TestSnapshotWithoutPositionsIgnoresThem(t *testing.T) {
 	s := newSampleScreen(t, map[string]string{})
 	s.text.Move(fyne.NewPos(50, 0))
 	s.text.Color = color.White
-	AssertSnapshot(t, "sample", s.canvas, nil)
+	AssertSnapshot(t, "sample", s.canvas)
 }
 
 func TestSnapshotReportsChanges(t *testing.T) {
@@ -98,7 +97,7 @@ func TestSnapshotReportsChanges(t *testing.T) {
 			s := newSampleScreen(t, c.files)
 			c.change(s)
 			r := &failureRecorder{TB: t}
-			AssertSnapshot(r, "sample", s.canvas, nil)
+			AssertSnapshot(r, "sample", s.canvas)
 			if !strings.Contains(r.failures, c.want) {
 				t.Errorf("failures %q do not contain %q", r.failures, c.want)
 			}
@@ -107,16 +106,4 @@ func TestSnapshotReportsChanges(t *testing.T) {
 			}
 		})
 	}
-}
-
-func TestSnapshotWaitsForBackgroundWork(t *testing.T) {
-	s := newSampleScreen(t, map[string]string{})
-	s.text.Text = "Loading"
-	AssertSnapshot(t, "sample", s.canvas, func(wait time.Duration) bool {
-		if wait == 0 {
-			return false
-		}
-		s.text.Text = "Agenda"
-		return true
-	})
 }

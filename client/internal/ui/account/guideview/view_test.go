@@ -129,7 +129,7 @@ func TestKeyboardScrollsGuide(t *testing.T) {
 func TestSnapshot(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	_, c := showGuide(t, guide.Link{File: guide.DelegateGuideFile}, lightTheme, phoneSize, nil)
-	uitest.AssertSnapshot(t, "delegate-phone", c, nil)
+	uitest.AssertSnapshot(t, "delegate-phone", c)
 	uitest.AssertSurvivesRendererDrop(t, c)
 }
 

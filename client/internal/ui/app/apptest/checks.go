@@ -16,7 +16,7 @@ func (w *Window) ExpectSnapshot(name string) {
 	}
 
 	w.Canvas.Unfocus() // hide the blinking cursor
-	uitest.AssertSnapshot(w.T, name, w.Canvas, nil)
+	uitest.AssertSnapshot(w.T, name, w.Canvas)
 	w.ExpectUpToDate()
 	uitest.AssertSurvivesRendererDrop(w.T, w.Canvas)
 }

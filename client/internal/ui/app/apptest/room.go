@@ -19,6 +19,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
+	"strconv"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -84,10 +85,19 @@ func Run(t *testing.T, test func(r *Room)) {
 		r.Room = servertest.NewOn(t, r.network, r.intercept)
 		r.addSamplePeople()
 		r.OnMeetingEvent(r.recordEvent)
+		r.Intercept(protocol.GetPageImage, r.serveSmallPage)
 
 		defer r.finish()
 		test(r)
 	})
+}
+
+// serveSmallPage sends every page image at protocol.WidthSmall, because decoding larger ones would take half the time of a test.
+func (r *Room) serveSmallPage(w http.ResponseWriter, request *http.Request) {
+	query := request.URL.Query()
+	query.Set("width", strconv.Itoa(protocol.WidthSmall))
+	request.URL.RawQuery = query.Encode()
+	r.Handler().ServeHTTP(w, request)
 }
 
 // finish closes the window, and runs the work that it has left, which would otherwise wait in package variables for the next test.

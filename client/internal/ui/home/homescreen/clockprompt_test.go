@@ -21,7 +21,7 @@ func restartSevenHoursAhead(r *apptest.Room) {
 }
 
 func TestClockPromptSendsASecretaryToTheAdministrator(t *testing.T) { // [E13] [E16]
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.AddPerson(roster.Person{ID: "clerk", Name: "Vũ Thu Hà", Roles: roster.RoleList(roster.Secretary)})
 		restartSevenHoursAhead(r)
 
@@ -34,7 +34,7 @@ func TestClockPromptSendsASecretaryToTheAdministrator(t *testing.T) { // [E13] [
 func TestAdministratorChoosesTheTimeAfterAQuestion(t *testing.T) { // [E13] [E16]
 	for label, chosen := range map[string]string{useDeviceTime: "08:00", useRoomTime: "15:00"} {
 		t.Run(label, func(t *testing.T) {
-			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+			apptest.Run(t, func(r *apptest.Room) {
 				restartSevenHoursAhead(r)
 				roomClock := r.Services().Clock
 				w := r.Open(apptest.Secretary)

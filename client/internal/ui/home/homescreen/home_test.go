@@ -70,7 +70,7 @@ func countCovers(w *apptest.Window) int {
 }
 
 func TestEmptyListTellsASecretaryToCreateAMeetingAndOthersToWait(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.Open(apptest.Member).ExpectText(i18n.T("meetings.none_help"))
 
 		w := r.Open(apptest.Secretary)
@@ -81,7 +81,7 @@ func TestEmptyListTellsASecretaryToCreateAMeetingAndOthersToWait(t *testing.T) {
 }
 
 func TestStatisticsAreOfferedToChairsSecretariesAndLeaders(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.AddPerson(roster.Person{ID: "leader", Name: "Ngô Quang Huy", Roles: roster.RoleList(roster.Leader)})
 		r.AddPerson(roster.Person{ID: "clerk", Name: "Vũ Thu Hà"})
 		r.HoldOtherMeeting("past", inDays(-1, "Giao ban"),
@@ -97,7 +97,7 @@ func TestStatisticsAreOfferedToChairsSecretariesAndLeaders(t *testing.T) {
 }
 
 func TestNoButtonIsOfferedWhileTheListIsLoading(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.Intercept(protocol.ListMeetings, apptest.Reply(http.StatusServiceUnavailable, protocol.Problem{Code: protocol.CodeUnavailable}))
 		w := r.Open(apptest.Secretary)
 		expectOnlyTheSearch := func(reasonKey string) {
@@ -115,7 +115,7 @@ func TestNoButtonIsOfferedWhileTheListIsLoading(t *testing.T) {
 
 // The test taps by position, so that a control outside the window or below another one fails it.
 func TestMeetingAndDocumentNeedNoScrolling(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		longTitle := strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10))
 		r.DraftMeeting()
 		describe(r, func(d *meeting.Description) { d.Title = longTitle })
@@ -141,7 +141,7 @@ func TestMeetingAndDocumentNeedNoScrolling(t *testing.T) {
 }
 
 func TestWithdrawnDocumentsHaveNoCover(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		r.Do(apptest.Secretary, meeting.SetDocumentHandling{
 			Item:     apptest.ReportItem,
@@ -160,7 +160,7 @@ func TestWithdrawnDocumentsHaveNoCover(t *testing.T) {
 }
 
 func TestRestrictedItemHasCoversOnlyWhileCurrent(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		r.Do(apptest.Secretary,
 			meeting.RemoveDocument{Item: apptest.BudgetItem, Document: apptest.BudgetAnnex},
@@ -188,7 +188,7 @@ func setHonorific(r *apptest.Room, id meeting.PersonID, honorific roster.Honorif
 }
 
 func TestOnlyAMemberOfACouncilIsGreetedAsADeputy(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		setHonorific(r, apptest.Secretary, roster.Madam)
 		r.PublishMeeting()
 		describe(r, func(d *meeting.Description) { d.Address = meeting.Deputy })
@@ -205,7 +205,7 @@ func TestOnlyAMemberOfACouncilIsGreetedAsADeputy(t *testing.T) {
 }
 
 func TestOnlyAGuestGetsTheRecordedFormOfAddress(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		for _, person := range []meeting.PersonID{apptest.Chair, apptest.Guest, apptest.Reporter} {
 			setHonorific(r, person, roster.Sir)
 		}
@@ -220,7 +220,7 @@ func TestOnlyAGuestGetsTheRecordedFormOfAddress(t *testing.T) {
 }
 
 func TestEmptyInboxDoesNotContradictTheWaitingBar(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := openHome(r, apptest.Chair)
 		w.CheckLayouts("home-running", func() { w.OpenPlace(shell.PlaceHome) })
@@ -232,7 +232,7 @@ func TestEmptyInboxDoesNotContradictTheWaitingBar(t *testing.T) {
 }
 
 func TestHomeWithNews(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		r.PublishOtherMeeting("next", inDays(3, "Phiên họp chuyên đề về chuyển đổi số"))
 		r.Do(apptest.Member, meeting.GiveRSVP{Reply: meeting.Coming})

@@ -100,7 +100,7 @@ func assignTask(r *apptest.Room, id task.ID, description, due string) {
 }
 
 func TestInboxAsksToAnswerAnInvitation(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		w := r.Open(apptest.Member)
 		tapOnlyRow(w, "Xác nhận dự họp: "+apptest.MeetingTitle)
@@ -110,7 +110,7 @@ func TestInboxAsksToAnswerAnInvitation(t *testing.T) {
 }
 
 func TestInboxAsksForAnOpinionOnAnItem(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		acceptInvitation(r)
 		plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
 		plan.Question = "Dự thảo Nghị quyết"
@@ -134,7 +134,7 @@ func TestInboxAsksForAnOpinionOnAnItem(t *testing.T) {
 }
 
 func TestInboxAsksAUnitToNameAttendees(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		addUnitWithHead(r)
 		r.PublishOtherMeeting("n", inDays(3, "Họp chuyên đề"), meeting.InviteUnit{Unit: "finance"})
 
@@ -149,7 +149,7 @@ func TestInboxAsksAUnitToNameAttendees(t *testing.T) {
 }
 
 func TestInboxAsksToAcceptTheDraftOfAUnit(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		addUnitWithHead(r)
 		r.DoIn("n", "head",
 			meeting.Create{Description: meeting.Description{Title: "Họp về giá đất", HostUnit: "finance"}},
@@ -167,7 +167,7 @@ func TestInboxAsksToAcceptTheDraftOfAUnit(t *testing.T) {
 }
 
 func TestInboxAlertsAnAuditor(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		const bulkDownloadFiles = 30
 		r.AddPerson(roster.Person{ID: "auditor", Name: "Ngô Quang Huy", Roles: roster.RoleList(roster.Auditor)})
 		r.PublishMeeting()
@@ -186,7 +186,7 @@ func TestInboxAlertsAnAuditor(t *testing.T) {
 }
 
 func TestInboxAsksToSetUpTheOffice(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		documents := r.Roster().Org.Bodies[official.CommitteeBody].Documents
 		setDocuments := func(documents map[org.DocumentKind]org.Issuing) {
 			body := r.Roster().Org.Bodies[official.CommitteeBody]
@@ -205,7 +205,7 @@ func TestInboxAsksToSetUpTheOffice(t *testing.T) {
 }
 
 func TestInboxAsksALeaderToApproveAnExport(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.AddPerson(roster.Person{ID: "leader", Name: "Ngô Quang Huy", Roles: roster.RoleList(roster.Leader)})
 		r.AddPerson(roster.Person{ID: "clerk", Name: "Vũ Thu Hà", Roles: roster.RoleList(roster.Secretary)})
 		w := r.Open("leader")
@@ -222,7 +222,7 @@ func TestInboxAsksALeaderToApproveAnExport(t *testing.T) {
 
 // Only a room in a cluster knows other rooms.
 func TestInboxAsksToJoinAnotherRoom(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		var isAnswered atomic.Bool
 		apptest.Amend(r, protocol.ListMeetings, func(list *protocol.Meetings) {
 			if !isAnswered.Load() {
@@ -245,7 +245,7 @@ func TestInboxAsksToJoinAnotherRoom(t *testing.T) {
 }
 
 func TestInboxKeepsARefusedText(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		const reason = "Đi công tác tại các xã vùng lũ"
 		r.PublishMeeting()
 		w := r.Open(apptest.Member)
@@ -262,7 +262,7 @@ func TestInboxKeepsARefusedText(t *testing.T) {
 }
 
 func TestInboxReportsWhatARestoreHasLost(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		const lost = "Đề án chuyển đổi số"
 		r.PublishMeeting()
 		backup := r.Backup()
@@ -281,7 +281,7 @@ func TestInboxReportsWhatARestoreHasLost(t *testing.T) {
 }
 
 func TestInboxLeadsThroughTheStepsOfAPoll(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.SubmitConsultation("p", pollTitle)
 		w := r.Open(apptest.Chair)
 		tapOnlyRow(w, "Duyệt phiếu lấy ý kiến: "+pollTitle)
@@ -305,7 +305,7 @@ func TestInboxLeadsThroughTheStepsOfAPoll(t *testing.T) {
 }
 
 func TestInboxLeadsToANewPlaceAndANewVersion(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		acceptInvitation(r)
 		w := r.Open(apptest.Member)
 		w.Go(route.Meeting{ID: apptest.MeetingID}) // only changes after the first view are listed
@@ -328,7 +328,7 @@ func TestInboxLeadsToANewPlaceAndANewVersion(t *testing.T) {
 }
 
 func TestInboxLeadsThroughTheStepsOfATask(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		ref := task.Ref{Task: "t"}
 		takeStep := func(person meeting.PersonID, verb string, step task.Command) *apptest.Window {
 			r.T.Helper()
@@ -368,7 +368,7 @@ func signAsHeadOfOffice(w *apptest.Window, d apptest.OfficialDocument) {
 }
 
 func TestInboxLeadsThroughTheStepsOfOfficialDocuments(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		const name = "Thông báo kết luận"
 		takeStep := func(w *apptest.Window, verb, state string, step func()) {
 			r.T.Helper()
@@ -411,7 +411,7 @@ func TestInboxLeadsThroughTheStepsOfOfficialDocuments(t *testing.T) {
 }
 
 func TestLongInboxHasItsOwnPage(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		for i := range 6 {
 			assignTask(r, task.ID(fmt.Sprint("t", i)), fmt.Sprint("Rà soát quỹ đất công tại xã số ", i), "2026-11-30")
 		}

@@ -38,7 +38,7 @@ func cardTitles(w *apptest.Window) (titles []string) {
 }
 
 func TestShortListOfMeetingsHasNoFilters(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		r.PublishOtherMeeting("next", inDays(3, "Phiên họp chuyên đề về chuyển đổi số"))
 		addPastMeetings(r, 3)
@@ -58,7 +58,7 @@ func TestShortListOfMeetingsHasNoFilters(t *testing.T) {
 }
 
 func TestLongListOfMeetingsHasPagesAndFilters(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		addPastMeetings(r, 32)
 		w := r.Open(apptest.Member)
 		w.OpenPlace(shell.PlaceMeetings)

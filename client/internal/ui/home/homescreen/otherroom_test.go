@@ -39,7 +39,7 @@ func publishInTwoRooms(r *apptest.Room) {
 }
 
 func TestUnreachableRoomIsReported(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		publishInTwoRooms(r)
 		listInOtherRoom(r, "w", r.Port()+1)
 		w := r.Open(apptest.Member, apptest.Phone)
@@ -52,7 +52,7 @@ func TestUnreachableRoomIsReported(t *testing.T) {
 }
 
 func TestTapOpensMeetingInOtherRoom(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		publishInTwoRooms(r)
 		listInOtherRoom(r, "w", r.Port())
 		w := r.Open(apptest.Member)

@@ -12,7 +12,7 @@ import (
 func TestRestorePrompt(t *testing.T) { // [E17]
 	for label, isSent := range map[string]bool{"Vẫn gửi": true, "Bỏ các thư này": false} {
 		t.Run(label, func(t *testing.T) {
-			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+			apptest.Run(t, func(r *apptest.Room) {
 				r.PublishOtherMeeting("n", inDays(3, "Họp chuyên đề"))
 				apptest.Fetch(r, apptest.Secretary, protocol.SaveContact.With(roster.Contact{Mail: "tuong@hailam.gov.vn"}, apptest.Chair))
 				r.RestoreBackup(r.Backup())

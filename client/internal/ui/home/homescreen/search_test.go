@@ -27,7 +27,7 @@ func search(w *apptest.Window, phrase string) {
 }
 
 func TestTypingAtHomeSearchesWithFilters(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		addPastMeetings(r, 24)
 		w := r.Open(apptest.Member)
 		w.Type("h")
@@ -61,7 +61,7 @@ func TestTypingAtHomeSearchesWithFilters(t *testing.T) {
 
 // Filtering by unit needs no search text.
 func TestMeetingSearchByUnit(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		addPastMeetings(r, 1)
 		w := r.Open(apptest.Member)
 		w.CheckLayouts("finding-units", func() {
@@ -84,7 +84,7 @@ func TestMeetingSearchByUnit(t *testing.T) {
 }
 
 func TestSearchResults(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		closeSampleMeeting(r)
 		w := r.Open(apptest.Member)
 		w.CheckLayouts("finding", func() { search(w, "dự toán") })
@@ -93,7 +93,7 @@ func TestSearchResults(t *testing.T) {
 }
 
 func TestSearchOpensTasksAndPolls(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		assignTask(r, "a", "Rà soát nguồn dự phòng", "")
 		assignTask(r, "b", "Lập dự toán", "")
 		r.SendConsultation("p", pollTitle)
@@ -115,7 +115,7 @@ func TestSearchOpensTasksAndPolls(t *testing.T) {
 }
 
 func TestReceivedDocumentIsFoundByItsTextAndItsNumber(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.AddPerson(roster.Person{ID: "recipient", Name: "Ngô Quang Huy"})
 		body := r.Roster().Org.Bodies[official.CommitteeBody]
 		body.Documents = maps.Clone(body.Documents)
@@ -144,7 +144,7 @@ func TestReceivedDocumentIsFoundByItsTextAndItsNumber(t *testing.T) {
 }
 
 func TestCtrlKGoesAnywhere(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		ctrlK := &desktop.CustomShortcut{KeyName: fyne.KeyK, Modifier: fyne.KeyModifierShortcutDefault}
 		w := r.Open(apptest.Member, apptest.Mouse, apptest.Size(1366, 768))
 		w.OpenPlace(shell.PlaceTasks)

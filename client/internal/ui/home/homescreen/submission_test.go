@@ -30,7 +30,7 @@ func submittedNames(r *apptest.Room) (names []string) {
 func pdf(name string) apptest.File { return apptest.File{Name: name, Data: servertest.PDF(name, 2)} }
 
 func TestSubmitReadAndWithdrawFiles(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		requestSubmission(r)
 		w := r.Open(apptest.Reporter)
 		tapOnlyRow(w, "Nộp tài liệu: "+budgetTitle)
@@ -56,7 +56,7 @@ func TestSubmitReadAndWithdrawFiles(t *testing.T) {
 }
 
 func TestLateSubmissionWithAReturnedFileAndAnUpload(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		requestSubmission(r)
 		hash := r.Upload(apptest.Reporter, "Đề án.pdf", servertest.PDF("Đề án", 2))
 		r.Do(apptest.Reporter, meeting.Submit{Item: apptest.BudgetItem, Submission: "s", Hash: hash, Name: "Đề án.pdf"})

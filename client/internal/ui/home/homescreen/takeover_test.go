@@ -12,7 +12,7 @@ import (
 )
 
 func TestSecretaryTakesOverMeetingAndTheFormerOneIsTold(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.AddPerson(roster.Person{ID: "colleague", Name: "Vũ Thu Hà", Roles: roster.RoleList(roster.Secretary)})
 		w := r.Open("colleague")
 		w.OpenPlace(shell.PlaceMeetings)

@@ -184,7 +184,7 @@ func TestSnapshots(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, theme.Options{}, size, 5)
 			f.SetSelection("2")
-			uitest.AssertSnapshot(t, name, f.screen, nil)
+			uitest.AssertSnapshot(t, name, f.screen)
 			uitest.AssertSurvivesRendererDrop(t, f.screen)
 		})
 	}

@@ -58,7 +58,7 @@ func TestGallery(t *testing.T) {
 			w := test.NewTempWindow(t, g.content())
 			w.SetPadded(false)
 			w.Resize(g.size)
-			uitest.AssertSnapshot(t, "gallery/"+g.name, w.Canvas(), nil)
+			uitest.AssertSnapshot(t, "gallery/"+g.name, w.Canvas())
 			before := w.Canvas().Capture()
 			uitest.AssertSurvivesRendererDrop(t, w.Canvas())
 			if !reflect.DeepEqual(w.Canvas().Capture(), before) {
@@ -222,7 +222,7 @@ func TestGalleryMenu(t *testing.T) {
 				Run:   func() { ranAfterClosing = w.Canvas().Overlays().Top() == nil },
 			})
 
-		uitest.AssertSnapshot(t, "gallery/menu-"+name, w.Canvas(), nil)
+		uitest.AssertSnapshot(t, "gallery/menu-"+name, w.Canvas())
 		uitest.TapText(w.Canvas(), "Lưu bản có ghi chú")
 		if !ranAfterClosing {
 			t.Errorf("%s: the action did not run, or the menu was still open", name)
@@ -383,7 +383,7 @@ func TestGalleryDialog(t *testing.T) {
 	}, nil)
 
 	sheet.ShowOn(w.Canvas())
-	uitest.AssertSnapshot(t, "gallery/sheet", w.Canvas(), nil)
+	uitest.AssertSnapshot(t, "gallery/sheet", w.Canvas())
 }
 
 // sampleText returns sample text in the current language.

@@ -152,7 +152,7 @@ func TestGalleryPage(t *testing.T) {
 		)
 
 		toast.Show(widget.NewBanner(widget.BannerSuccess, "Đã gửi ý kiến", "", nil))
-		uitest.AssertSnapshot(t, "gallery-page-"+name, c, nil)
+		uitest.AssertSnapshot(t, "gallery-page-"+name, c)
 	}
 }
 

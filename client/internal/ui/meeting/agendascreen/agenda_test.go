@@ -87,7 +87,7 @@ func renameReport(title string) meeting.Command {
 }
 
 func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		w := openMeeting(r, apptest.Member)
 		budget := findCard(w, budgetTitle)
@@ -106,7 +106,7 @@ func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
 }
 
 func TestRunningTimeRedrawsOnlyOnceAMinute(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := openMeeting(r, apptest.Member)
 		r.Wait(10 * time.Second)
@@ -125,7 +125,7 @@ func TestRunningTimeRedrawsOnlyOnceAMinute(t *testing.T) {
 }
 
 func TestPageDownloadProgressDoesNotRedraw(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		const pages = 24
 		r.PublishMeeting()
 		w := openMeeting(r, apptest.Member)
@@ -151,7 +151,7 @@ func TestPageDownloadProgressDoesNotRedraw(t *testing.T) {
 }
 
 func TestLongAgendaScrollsAndKeepsItsOffset(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		r.Do(apptest.Secretary, addLongItems(40)...)
 		w := openMeeting(r, apptest.Member)
@@ -168,7 +168,7 @@ func TestLongAgendaScrollsAndKeepsItsOffset(t *testing.T) {
 }
 
 func TestConsoleButtonHasPrimaryStyleBeforeMeetingOpens(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		withoutDesk := func(s *apptest.Setup) { s.LoadDesk = func(string) {} }
 
@@ -187,7 +187,7 @@ func TestConsoleButtonHasPrimaryStyleBeforeMeetingOpens(t *testing.T) {
 }
 
 func TestAgendaShowsBreakEndTime(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := openMeeting(r, apptest.Member)
 		r.Do(apptest.Chair, meeting.PauseSitting{})
@@ -199,7 +199,7 @@ func TestAgendaShowsBreakEndTime(t *testing.T) {
 }
 
 func TestAgendaMarksWhatIsNew(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		w := openMeeting(r, apptest.Member)
 		w.Go(route.DocumentInAgenda{Meeting: apptest.MeetingID, Item: apptest.ReportItem, Document: apptest.Report})
@@ -220,7 +220,7 @@ func TestAgendaMarksWhatIsNew(t *testing.T) {
 }
 
 func TestAgendaDuringTheSitting(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		r.Do(apptest.Secretary, meeting.AddItem{
 			ID:      "part",
@@ -249,7 +249,7 @@ func TestAgendaDuringTheSitting(t *testing.T) {
 }
 
 func TestLayoutsDuringTheSitting(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := openMeeting(r, apptest.Member)
 		w.CheckLayouts("agenda", func() {})
@@ -258,7 +258,7 @@ func TestLayoutsDuringTheSitting(t *testing.T) {
 }
 
 func TestOfflineAgendaCountsUnsentCommandsAndHidesARestrictedItem(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		r.Do(apptest.Chair,
 			meeting.SetItemState{Item: apptest.BudgetItem, To: meeting.Done},

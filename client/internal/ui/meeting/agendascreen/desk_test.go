@@ -30,7 +30,7 @@ func addColleague(r *apptest.Room, role roster.Role) meeting.PersonID {
 }
 
 func TestDeskSnapshots(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		draftForThursday(r)
 		for _, person := range []string{apptest.Chair, apptest.ViceChair, apptest.Member} {
 			apptest.Fetch(r, apptest.Secretary, protocol.SaveContact.With(roster.Contact{Mail: person + "@hailam.gov.vn"}, person))
@@ -55,7 +55,7 @@ func TestDeskSnapshots(t *testing.T) {
 }
 
 func TestSecretaryAlwaysHasOneNextStep(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.DraftMeeting()
 		w := openDesk(r, apptest.Secretary)
 
@@ -86,7 +86,7 @@ func TestSecretaryAlwaysHasOneNextStep(t *testing.T) {
 }
 
 func TestFormerSecretaryLosesTheDesk(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		colleague := addColleague(r, roster.Secretary)
 		w := openDesk(r, colleague)
@@ -101,7 +101,7 @@ func TestFormerSecretaryLosesTheDesk(t *testing.T) {
 }
 
 func TestClickOnTabLeavesNoFocusOnAnUnrelatedControl(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.DraftMeeting()
 		w := openDesk(r, apptest.Secretary)
 		w.Canvas.Focus(apptest.FindAll[*input.TextField](w)[0].Focusable())
@@ -114,7 +114,7 @@ func TestClickOnTabLeavesNoFocusOnAnUnrelatedControl(t *testing.T) {
 }
 
 func TestOnlyAnAuditorIsLedFromADocumentToWhoOpenedIt(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		hash := r.State().Contents[apptest.ReportItem].Documents[0].LatestVersion().Hash
 

@@ -41,7 +41,7 @@ func isReading(w *apptest.Window) bool {
 }
 
 func TestCheckInWithOneTap(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		w := openMeeting(r, apptest.Member)
 		w.Tap(i18n.T(checkInKey))
@@ -57,7 +57,7 @@ func TestCheckInWithOneTap(t *testing.T) {
 }
 
 func TestDoubleTapOnCheckInDoesNotTakeTheNextStep(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		openSittingWithLatecomer(r)
 		w := openMeeting(r, latecomer)
 		screen := uitest.NewTouchscreen(w.Canvas)
@@ -82,7 +82,7 @@ func TestDoubleTapOnCheckInDoesNotTakeTheNextStep(t *testing.T) {
 }
 
 func TestPresentedPageHasAButtonBeforeCheckIn(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		openSittingWithLatecomer(r)
 		w := openMeeting(r, latecomer)
 		w.CheckLayouts("agenda-here", func() {})
@@ -98,7 +98,7 @@ func TestPresentedPageHasAButtonBeforeCheckIn(t *testing.T) {
 }
 
 func TestCheckInPassesTheFocusToTheNextStep(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		openSittingWithLatecomer(r)
 		w := openMeeting(r, latecomer)
 		w.Canvas.Focus(w.Button(i18n.T(checkInKey)))
@@ -111,7 +111,7 @@ func TestCheckInPassesTheFocusToTheNextStep(t *testing.T) {
 }
 
 func TestCheckInStaysInPlaceWhenTheFloorOpens(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		openSittingWithLatecomer(r)
 		w := openMeeting(r, latecomer)
 
@@ -141,7 +141,7 @@ func topOf(o fyne.CanvasObject) float32 {
 func TestCurrentItemIsVisibleAndStaysInPlace(t *testing.T) {
 	for _, size := range uitest.ReferenceSizes {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
-			apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+			apptest.Run(t, func(r *apptest.Room) {
 				r.OpenSitting()
 				r.Do(apptest.Secretary, addLongItems(40)...)
 				r.Do(apptest.Chair,
@@ -172,7 +172,7 @@ func TestCurrentItemIsVisibleAndStaysInPlace(t *testing.T) {
 
 // The test taps by position, so that a control outside the window or below another one fails it.
 func TestDocumentOpensWithOneTap(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := openMeeting(r, apptest.Member)
 
@@ -192,7 +192,7 @@ func TestDocumentOpensWithOneTap(t *testing.T) {
 }
 
 func TestOpenItemReturnsToThePageAndBackToTheList(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := openMeeting(r, apptest.Member, apptest.Phone)
 		page := topPage(w)

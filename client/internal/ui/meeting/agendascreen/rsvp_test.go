@@ -53,7 +53,7 @@ func expectReply(r *apptest.Room, want meeting.RSVP) {
 }
 
 func TestAcceptInvitation(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		invite(r)
 		r.Do(apptest.Secretary, meeting.RemindInvited{})
 		w := openMeeting(r, apptest.Member)
@@ -68,7 +68,7 @@ func TestAcceptInvitation(t *testing.T) {
 
 // The form sends nothing while the required field is empty. If the reply is refused, the form keeps the typed text.
 func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		invite(r)
 		w := r.Open(apptest.Member, apptest.Phone)
 		chooseReply(w, "rsvp.absent")
@@ -100,7 +100,7 @@ func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
 }
 
 func TestAgendaShowsInvitationReplyAndLetsTheUserChangeIt(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		invite(r)
 		r.Do(apptest.Member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác"})
 		w := r.Open(apptest.Member, apptest.English)
@@ -118,7 +118,7 @@ func TestAgendaShowsInvitationReplyAndLetsTheUserChangeIt(t *testing.T) {
 }
 
 func TestNoReplyIsAskedOfTheSecretaryOrDuringTheSitting(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		expectOffer := func(w *apptest.Window, want bool) {
 			r.T.Helper()
@@ -139,7 +139,7 @@ func TestNoReplyIsAskedOfTheSecretaryOrDuringTheSitting(t *testing.T) {
 }
 
 func TestInvitationReplyDraftIsKeptAfterRestart(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		invite(r)
 		w := r.Open(apptest.Member)
 		chooseReply(w, "rsvp.stand_in")
@@ -165,7 +165,7 @@ func TestInvitationReplyDraftIsKeptAfterRestart(t *testing.T) {
 }
 
 func TestInviteeSeesWhyMeetingWasMovedOrCancelled(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		invite(r)
 		d := r.State().Description
 		r.Do(apptest.Secretary, meeting.Reschedule{
@@ -188,7 +188,7 @@ func TestInviteeSeesWhyMeetingWasMovedOrCancelled(t *testing.T) {
 }
 
 func TestReplyFormLayouts(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		invite(r)
 		w := r.Open(apptest.Member)
 		w.CheckLayouts("answer-absent", func() { chooseReply(w, "rsvp.absent") })
@@ -197,7 +197,7 @@ func TestReplyFormLayouts(t *testing.T) {
 }
 
 func TestLockClosesTheReplyForm(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		invite(r)
 		w, leaveIdle := r.OpenWithIdleLock(apptest.Member)
 		chooseReply(w, "rsvp.absent")
@@ -210,7 +210,7 @@ func TestLockClosesTheReplyForm(t *testing.T) {
 }
 
 func TestDeputyIsNotOfferedAStandIn(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		body := r.Roster().Org.Bodies[official.CommitteeBody]
 		body.IsCouncil = true
 		r.ChangeRoster(roster.ChangeOrg{Change: org.Change{Bodies: []org.Body{body}}})

@@ -29,7 +29,7 @@ func tapInPrompt(w *apptest.Window, label string) {
 }
 
 func TestSecretaryIsAskedOnEveryScreenToActForAnAbsentChair(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := r.Open(apptest.Secretary)
 		r.Wait(absenceTime)
@@ -53,7 +53,7 @@ func TestSecretaryIsAskedOnEveryScreenToActForAnAbsentChair(t *testing.T) {
 }
 
 func TestDeputyIsOfferedTheChairOfAnAbsentChair(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		deputy := r.State().People[apptest.ViceChair].WithRole(meeting.Chair)
 		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: deputy})

@@ -49,7 +49,7 @@ func expectCardOpensVote(w *apptest.Window, question string) {
 }
 
 func TestVoteCardOpensOnlyOnceTheResultIsAnnounced(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		const question = "Thông qua dự toán"
 		r.OpenSitting()
 		prepareVote(r, apptest.BudgetItem, meeting.TemplateResolution, question)
@@ -69,7 +69,7 @@ func TestVoteCardOpensOnlyOnceTheResultIsAnnounced(t *testing.T) {
 }
 
 func TestTapOnOpinionCardOpensIt(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		invite(r)
 		askOpinion(r, apptest.BudgetItem, "Cho ý kiến dự thảo Nghị quyết")
 		askOpinion(r, apptest.ReportItem, strings.TrimSpace(strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20)))
@@ -89,7 +89,7 @@ func TestTapOnOpinionCardOpensIt(t *testing.T) {
 }
 
 func TestQueuedOpinionIsNotShownAsSent(t *testing.T) {
-	apptest.RunWithSmallPages(t, func(r *apptest.Room) {
+	apptest.Run(t, func(r *apptest.Room) {
 		const question = "Cho ý kiến dự thảo Nghị quyết"
 		invite(r)
 		askOpinion(r, apptest.BudgetItem, question)

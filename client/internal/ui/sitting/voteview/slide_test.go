@@ -297,7 +297,7 @@ func TestProjectorSnapshots(t *testing.T) {
 		"hall-graded":  resultSlide(gradedResult()),
 	} {
 		t.Run(name, func(t *testing.T) {
-			uitest.AssertSnapshot(t, name, showSlide(t, view, fyne.NewSize(1920, 1080), 1.6), nil)
+			uitest.AssertSnapshot(t, name, showSlide(t, view, fyne.NewSize(1920, 1080), 1.6))
 		})
 	}
 }
