@@ -21,6 +21,7 @@ import (
 	"phonghop/client/internal/platform/osfile"
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/app"
+	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
@@ -151,6 +152,7 @@ func run(settings settings) {
 		Unencrypted:            strings.HasPrefix(settings.homeURL(), "http://"),
 		ToggleFullScreen:       fullScreenToggler(),
 		ShowSystemNotification: newNotifier(a, func() bool { return !inBackground.Load() }),
+		DownloadURL:            filepicker.DownloadURL,
 		PDFEngine:              pdfEngine,
 		LoadDesk:               deskLoader(),
 	})

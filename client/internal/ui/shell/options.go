@@ -34,6 +34,8 @@ type Options struct {
 	ToggleFullScreen func()
 	// ShowSystemNotification shows a system notification. It is nil where that is not supported.
 	ShowSystemNotification func(title, text string)
+	// DownloadURL makes a browser download a large file by itself. It is nil on other platforms.
+	DownloadURL func(name, url string)
 	// PDFEngine renders the pages that a browser prints. It is nil on other platforms.
 	PDFEngine pdfrender.Engine
 	// LoadDesk is set in a program that lacks the secretary's and the administrator's screens. It replaces the running program with

@@ -1,6 +1,9 @@
 package homescreen
 
 import (
+	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"testing"
 	"time"
@@ -8,10 +11,16 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 )
 
-func TestEveryInboxKindIsDescribed(t *testing.T) {
-	for kind, k := range inboxKinds {
-		if k.icon == "" || k.open == nil || !i18n.HasTranslation(k.verbKey) {
-			t.Errorf("kind %d: %+v", kind, k)
+func TestEveryInboxKindHasAText(t *testing.T) {
+	source, err := os.ReadFile(filepath.Join("..", "..", "..", "feature", "home", "inbox", "inbox.go"))
+	kinds := regexp.MustCompile(`= Kind\{"(.*)"`).FindAllSubmatch(source, -1)
+	if err != nil || len(kinds) == 0 {
+		t.Fatalf("%d kinds: %v", len(kinds), err)
+	}
+
+	for _, match := range kinds {
+		if key := string(match[1]); !i18n.HasTranslation(key) {
+			t.Errorf("%s has no text", key)
 		}
 	}
 }

@@ -16,7 +16,6 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/meeting/exports"
 	"phonghop/client/internal/route"
-	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -154,7 +153,7 @@ func titledPanel(titleKey, helpKey string, objects ...fyne.CanvasObject) fyne.Ca
 // progress returns the bar at the foot of the page, or nil if there is no export.
 func (v *page) progress() fyne.CanvasObject {
 	e := v.model.Export
-	if isSaved := e.State == protocol.ExportDone && filepicker.DownloadURL == nil; e.ID == "" || (isSaved && len(e.Warnings) == 0) {
+	if isSaved := e.State == protocol.ExportDone && v.Shell.Options.DownloadURL == nil; e.ID == "" || (isSaved && len(e.Warnings) == 0) {
 		return nil // a toast reports a saved file
 	}
 
@@ -226,7 +225,7 @@ func (v *page) start(kind protocol.ExportKind) {
 
 // save streams the file to where the user chooses. A browser downloads it by itself.
 func (v *page) save(export protocol.ExportStatus) {
-	if download := filepicker.DownloadURL; download != nil {
+	if download := v.Shell.Options.DownloadURL; download != nil {
 		v.Exports.WatchExport(export, func(url string) {
 			mainthread.DoAfterTap(func() { download(export.Name, url) })
 		})
