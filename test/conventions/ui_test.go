@@ -48,7 +48,7 @@ func TestOnlyPackageLayerUsesOverlays(t *testing.T) {
 
 // A list of some values beside a page's drawing code forgets one sooner or later.
 func TestModelsAreNotLists(t *testing.T) {
-	otherUses := regexp.MustCompile(`NonTextControlValues = func\(\) any \{\s*return \[\]any|(New|append)\(\[\]any`)
+	otherUses := regexp.MustCompile(`NonTextControlValues = func\(\) any \{\s*return \[\]any|(New|append|Marshal)\(\[\]any|&\[\]any`)
 	for dir, files := range uiSources(t) {
 		for _, data := range files {
 			if bytes.Contains(otherUses.ReplaceAll(data, nil), []byte("[]any{")) {

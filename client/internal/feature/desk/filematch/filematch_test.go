@@ -15,12 +15,12 @@ import (
 )
 
 var sampleAgenda = []agenda.ItemRow{
-	{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính"},
-	{ID: "i2", Number: "2", Title: "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", Unit: "Sở Tài chính"},
-	{ID: "i3", Number: "3", Title: "Quy hoạch khu đô thị ven sông", Unit: "Sở Xây dựng"},
-	{ID: "i4", Number: "4", Title: "Đề án chuyển đổi số", Unit: "Sở Khoa học và Công nghệ"},
-	{ID: "i5", Number: "5", Title: "Công tác nhân sự", Unit: "Sở Nội vụ"},
-	{ID: "i6", Number: "6", Title: "Kết luận phiên họp"},
+	{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", CanReadDocuments: true},
+	{ID: "i2", Number: "2", Title: "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", CanReadDocuments: true},
+	{ID: "i3", Number: "3", Title: "Quy hoạch khu đô thị ven sông", CanReadDocuments: true},
+	{ID: "i4", Number: "4", Title: "Đề án chuyển đổi số", CanReadDocuments: true},
+	{ID: "i5", Number: "5", Title: "Công tác nhân sự", CanReadDocuments: true},
+	{ID: "i6", Number: "6", Title: "Kết luận phiên họp", CanReadDocuments: true},
 }
 
 func TestMatchFileNamesToItems(t *testing.T) {

@@ -106,7 +106,13 @@ func (t *tab) Refresh() {
 		t.reloadIfChanged()
 	}
 
-	list := recipientList{details: detailsOf(v), status: t.status.Value, responses: v.InvitationResponses, units: v.UnitRows, phase: v.Phase}
+	list := recipientList{
+		details:   detailsOf(v),
+		status:    t.status.Value,
+		responses: v.InvitationResponses,
+		units:     v.UnitRows,
+		phase:     v.Phase,
+	}
 	t.rows.RebuildIfChanged(list, func() fyne.CanvasObject {
 		t.fillRegister(list)
 		return nil
