@@ -1,12 +1,19 @@
 package protocol
 
-import "time"
+import (
+"time"
+
+"phonghop/shared/domain/meeting"
+)
 
 // ConsultationStatus describes a request for written opinions in the meeting list. Once it is sent, the entry's Starts
 // is the time of sending and its Ends is the deadline.
 type ConsultationStatus struct {
 	// Stage is a meeting.ConsultationStage.
 	Stage string `json:"stage"`
+	// Subject is the agenda item to which it belongs, or zero. IsRestricted is meeting.State.IsRestrictedConsultation.
+	Subject meeting.Subject `json:"subject,omitzero"`
+	IsRestricted bool `json:"is_restricted,omitempty"`
 	// Asked and Answered count members. Questions and Passed count questions; Passed is 0 until the end.
 	Asked     int `json:"asked,omitempty"`
 	Answered  int `json:"answered,omitempty"`

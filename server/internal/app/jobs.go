@@ -22,6 +22,7 @@ func (s *Server) backgroundJobs() []jobs.Job {
 	all := []jobs.Job{
 		{Name: "search-cache", Run: room.Registry.SearchIndex().WarmSearchCache},
 		{Name: "certificate-expiry", Every: 24 * time.Hour, Run: s.warnOfCertificateExpiry},
+		room.Registry.PollAudienceJob(),
 		room.AuditRetentionJob(),
 		room.Confidential.LAN.Job(),
 		room.Documents.RecognitionJob(room.Registry.Meetings().UrgentFiles),

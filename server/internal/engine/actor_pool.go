@@ -37,6 +37,7 @@ func newActorPool(options Options, epoch *LogEpochTracker, catalog *Catalog, onE
 	p := &actorPool{options: options, epoch: epoch, catalog: catalog, actorByMeeting: map[string]*loadingActor{}}
 	p.options.stateVersionCounter = &atomic.Uint64{}
 	p.options.revisionByMeeting = &sync.Map{}
+	p.options.committedStateOf = p.committedStateOf
 	p.options.storedSummary = func(id string) []byte { return catalog.entry(id).Body }
 	p.options.onEvicted = func(actor *MeetingActor) {
 		onEvicted(actor.id, actor.stateVersion)

@@ -79,6 +79,11 @@ func (c *Catalog) isParticipant(person, id string) bool {
 	return ok
 }
 
+// isSecretaryOf reports whether a person is a secretary of a meeting, without loading the meeting.
+func (c *Catalog) isSecretaryOf(person, id string) bool {
+	return slices.Contains(c.entry(id).body.RolesByPerson[person], string(meeting.Secretary))
+}
+
 func (c *Catalog) isSharedShelfOrParticipant(person, id string) bool {
 	return id == meeting.SharedShelfID || c.isParticipant(person, id)
 }
@@ -158,6 +163,10 @@ func (c *Catalog) takeoverCandidates(person string, purpose meeting.Purpose) (ou
 	for id, s := range c.all() {
 		wasClosedLongAgo := isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod
 		if s.body.Purpose != string(purpose) || s.body.Discarded != "" || wasClosedLongAgo {
+			continue
+		}
+
+		if _, takesPart := s.body.RolesByPerson[person]; s.body.Consultation.IsRestricted && !takesPart {
 			continue
 		}
 

@@ -222,8 +222,12 @@ func (a *MeetingActor) appendEvents(
 
 // checkAgainstServerData refuses a command that conflicts with the server's data, such as a command that refers to a
 // missing file or a point outside the page. It checks permissions first, so that the error tells an unauthorized user
-// nothing about files or pages.
+// nothing about files or pages. It also gives the command the facts of another meeting, if it needs any.
 func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting.Refusal {
+	if refusal := a.addSubjectMeeting(c); refusal != nil {
+		return refusal
+	}
+
 	refusal := c.refusal
 	if refusal == nil {
 		refusal = a.refuseSecretVoteWithoutKey(c.Payload)
@@ -418,6 +422,7 @@ func (a *MeetingActor) deliverBatchToSubscribers(b pendingBatch) {
 	for _, e := range b.events {
 		if changesAudience(e.Body) {
 			a.unsubscribeThoseWithoutAccess()
+			a.options.onAudienceChanged(a.id)
 			break
 		}
 	}

@@ -23,6 +23,8 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 	questions := s.ConsultationQuestions()
 	status := protocol.ConsultationStatus{
 		Stage:      string(s.ConsultationStage()),
+		Subject: s.Consultation.Subject,
+		IsRestricted: s.IsRestrictedConsultation(),
 		Asked:      len(members),
 		Questions:  len(questions),
 		Reminded:   s.RemindedAt,

@@ -109,5 +109,5 @@ func addedFile(cmd meeting.Command) (hash string, ok bool) {
 func (a *FileAccess) mayCopyFrom(person, id, hash string) bool {
 	uses := a.confidential.ConfidentialUses(hash)
 	return len(uses) == 0 || (slices.ContainsFunc(uses, func(f ConfidentialFile) bool { return f.Meeting == id }) &&
-		slices.Contains(a.catalog.entry(id).body.RolesByPerson[person], string(meeting.Secretary)))
+		a.catalog.isSecretaryOf(person, id))
 }

@@ -88,10 +88,10 @@ func (r *MeetingReader) MainStreamState(ctx context.Context, person meeting.Pers
 	return meeting.State{}, &meeting.Refusal{Code: meeting.NotFound}
 }
 
-// MeetingTitle returns a meeting's title, or "" if it cannot be loaded. It checks no permissions.
+// MeetingTitle returns meeting.State.PublicTitle, or "" if it cannot be loaded. It checks no permissions.
 func (r *MeetingReader) MeetingTitle(ctx context.Context, id string) string {
 	s, _ := r.actors.committedStateOf(ctx, id)
-	return s.Title
+	return s.PublicTitle()
 }
 
 // View returns the snapshots of all streams of a meeting that person may read. It returns none if they may not see the

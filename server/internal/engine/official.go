@@ -34,7 +34,7 @@ func officialSummaries(s meeting.State) (out []officialSummary) {
 				Issuer:      v.Issuing.Issuer,
 				Symbol:      v.Issuing.Symbol,
 			}
-			if ref.Item == "" {
+			if s.RestrictedItemOf(ref) == "" {
 				entry.Subject = s.OfficialSubject(ref, v)
 			}
 			if v.Mail {

@@ -64,10 +64,13 @@ type Options struct {
 	onAccountsChanged func()
 	// onOfficeChanged is called after a command that may have changed what meetings copy from the roster.
 	onOfficeChanged func(context.Context, roster.PersonID)
+	// onAudienceChanged is called with a meeting's ID after a commit that may have changed who sees its items. It must not block.
+	onAudienceChanged func(id string)
 	// onPersonRemoved is called when a person is removed from the roster.
 	onPersonRemoved func(roster.PersonID)
 
 	// The actorPool sets the fields below for its actors.
+	committedStateOf func(ctx context.Context, id string) (meeting.State, error)
 	storedSummary       func(id string) []byte // returns the stored summary body
 	onEvicted           func(*MeetingActor)    // called after an actor was evicted
 	stateVersionCounter *atomic.Uint64         // version counter shared by all meetings
@@ -87,6 +90,8 @@ type Registry struct {
 	actors      *actorPool
 	rosterActor *RosterActor
 	tasks       *Tasks
+
+	changedAudiences *changedAudiences
 
 	catalog      *Catalog
 	confidential *ConfidentialFiles
@@ -128,6 +133,7 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	reg.tasks.reconcileRemovedPeople()
 	reg.FollowClock(ctx)
 	reg.reassignOrphanedMeetingsAtStart(ctx)
+	reg.followSubjectsAtStart(ctx)
 	return reg, nil
 }
 
@@ -137,6 +143,7 @@ func newRegistry(options Options, epoch *LogEpochTracker) *Registry {
 		epoch:        epoch,
 		confidential: newConfidentialFiles(),
 		signals:      newChangeSignals(),
+		changedAudiences: newChangedAudiences(),
 		loading:      &LoadingBrowsers{clock: options.Clock},
 	}
 
@@ -145,6 +152,7 @@ func newRegistry(options Options, epoch *LogEpochTracker) *Registry {
 	options.nextSecretOrder = reg.confidential.nextSecretOrder
 	options.onSummary = reg.onSummary
 	options.onAccountsChanged = func() { reg.actors.refreshAccounts() }
+	options.onAudienceChanged = reg.changedAudiences.add
 	options.onOfficeChanged = reg.followOffice
 	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
 	reg.options = options
@@ -270,7 +278,7 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 	c.Actor.IsOutsideIndependentLAN = reg.options.IsIndependentLAN == nil || !reg.options.IsIndependentLAN()
 	creation, create := c.Payload.(meeting.Create)
 
-	mayStart := create && reg.mayCreate(who, creation.Purpose, id)
+	mayStart := create && reg.mayCreate(who, creation, id)
 	createsShelf := create && (creation.Purpose.IsShelf() || meeting.IsShelfID(id))
 	if createsShelf && !mayStart { // the actor may be running already
 		c.OnResult(CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: c.Payload.Kind()})

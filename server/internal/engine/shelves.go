@@ -34,15 +34,17 @@ func (c *Catalog) HasPrivateShelf(person string) bool {
 
 func (b meetingSummaryBody) isShelf() bool { return meeting.Purpose(b.Purpose).IsShelf() }
 
-// mayCreate reports whether a person may create a meeting or shelf with this purpose and ID.
-func (reg *Registry) mayCreate(who roster.Person, purpose meeting.Purpose, id string) bool {
-	switch {
+// mayCreate reports whether a person may create a meeting, consultation or shelf with this ID.
+func (reg *Registry) mayCreate(who roster.Person, c meeting.Create, id string) bool {
+	switch purpose := c.Purpose; {
 	case !purpose.FitsID(id, who.ID):
 		return false
 	case who.IsSecretary():
 		return true
 	case purpose == meeting.ForPrivateLibrary:
 		return who.Kind == roster.KindPerson
+	case purpose == meeting.ForOpinions:
+		return reg.catalog.isSecretaryOf(string(who.ID), c.Subject.Meeting)
 	case purpose == meeting.ForMeeting:
 		return reg.rosterActor.State().Org.AdministersAny(who.ID)
 	}

@@ -104,7 +104,11 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 			}
 		}
 
-		if !hasSecretary || (len(removed) > 0 && include(s.body)) {
+		if s.body.hasSubject() { // its next secretary must see the agenda item
+			if !hasSecretary {
+				reg.changedAudiences.add(id)
+			}
+		} else if !hasSecretary || (len(removed) > 0 && include(s.body)) {
 			removedByMeeting[id] = removed
 		}
 	}

@@ -181,7 +181,8 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 			a.Number.Day().Year()-b.Number.Day().Year(), a.Number.Serial-b.Number.Serial)
 	}
 	for _, v := range slices.SortedStableFunc(slices.Values(s.ReadableOfficialVersions(j.Person.ID)), bySeriesAndNumber) {
-		if !v.WasIssued() || (v.Ref.Item != "" && !j.includesItem(s, v.Ref.Item)) {
+		item := s.RestrictedItemOf(v.Ref)
+		if !v.WasIssued() || (item != "" && !j.includesItem(s, item)) {
 			continue
 		}
 
@@ -192,7 +193,7 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 			Subject:    s.OfficialTitle(v) + ": " + indexSubject(s, v),
 			Pages:      v.LatestFile().Pages,
 			Scanned:    v.Scan.Hash != "",
-			Restricted: v.Ref.Item != "",
+			Restricted: item != "",
 		}}
 		if v.Number.Serial > 0 {
 			e.Number = v.Number.Text("")

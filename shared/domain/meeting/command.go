@@ -143,4 +143,6 @@ type Actor struct {
 	RemovedFromRoster map[PersonID]bool
 	// Roster provides the current voting rules, units, standing bodies and seat maps.
 	Roster roster.State
+	// SubjectMeeting is the meeting that State.SubjectMeetingFor names, with all its streams, or nil. Only the server sets it.
+	SubjectMeeting *State
 }

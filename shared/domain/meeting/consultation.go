@@ -42,6 +42,8 @@ const (
 
 // Consultation is the part of a consultation's state that a meeting does not have.
 type Consultation struct {
+	// Subject is zero unless the consultation belongs to an agenda item.
+	Subject Subject `json:"subject,omitzero"`
 	// Note explains the request to the members.
 	Note string `json:"note,omitempty"`
 	// Workdays is the time to answer, counted from the day after sending.

@@ -111,6 +111,8 @@ func (d *decision) checkPollParticipant(c SetParticipant) error {
 	switch {
 	case p.IsGuest() || p.HasRole(Projector) || p.StandInFor != "":
 		return newRefusal(Invalid, "roles")
+	case d.isOutsideSubject(p.Person):
+		return newRefusal(OutsideAudience, "person")
 	case !d.isPollFrozen() && p.Member && !wasAsked && len(members) >= MaxConsultationMembers:
 		return newRefusal(TooMany, "members")
 	case keepsMembership && (d.isPollSent() || keepsChairman):
@@ -210,6 +212,10 @@ func (d *decision) submitConsultation(SubmitConsultation) error {
 		return newRefusal(BodyMembersDiffer, "members")
 	}
 
+	if err := d.checkSubjectAudience(); err != nil {
+		return err
+	}
+
 	d.emit("", ConsultationSubmitted{})
 	return nil
 }
@@ -252,6 +258,10 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 		return d.actor.Roster.ErasedFiles[doc.LatestVersion().Hash]
 	}):
 		return newRefusal(NotFound, "document")
+	}
+
+	if err := d.checkSubjectAudience(); err != nil {
+		return err
 	}
 
 	desc := s.Description

@@ -45,6 +45,9 @@ type (
 	Create struct {
 		Description
 		Creator Participant `json:"creator,omitzero"`
+		// Subject makes a consultation belong to an agenda item, which then supplies the description and the people. A secretary of
+		// that meeting who sees the item may send it.
+		Subject Subject `json:"subject,omitzero"`
 	}
 	// Describe replaces the meeting's description. An empty Body keeps the current one, unless WithoutBody is set (SPEC [U5]).
 	Describe struct {
@@ -90,6 +93,9 @@ var (
 )
 
 func (d *decision) createMeeting(c Create) error {
+	if c.Subject != (Subject{}) {
+		return d.createForSubject(c)
+	}
 	if c.Purpose.IsShelf() {
 		return d.createShelf(c)
 	}

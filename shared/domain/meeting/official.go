@@ -15,7 +15,7 @@ func (s State) OfficialViewer(who PersonID, ref OfficialRef) official.Viewer {
 	if s.IsProjector(who) || !slices.Contains(official.AllKinds(), ref.Type) {
 		return official.Viewer{}
 	}
-	if ref.Item != "" && !s.MaySeeItem(who, ref.Item) {
+	if item := s.RestrictedItemOf(ref); item != "" && !s.MaySeeItem(who, item) {
 		return official.Viewer{}
 	}
 

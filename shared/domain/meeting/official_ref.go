@@ -47,6 +47,15 @@ func (s State) OfficialRefOfVote(kind official.Kind, item ItemID, vote VoteID) O
 	return ref
 }
 
+// RestrictedItemOf returns the restricted item that a document is about, or "". All documents of a restricted consultation are about
+// its item, although their references name none: the restriction may come after the document.
+func (s State) RestrictedItemOf(ref OfficialRef) ItemID {
+	if s.IsRestrictedConsultation() {
+		return ConsultationItem
+	}
+	return ref.Item
+}
+
 func (s State) officialDocumentsOf(item ItemID) official.Documents {
 	if item != "" {
 		return s.Contents[item].Official

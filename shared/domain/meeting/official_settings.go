@@ -154,7 +154,8 @@ func (o officialDecision) checkIssuer(issuer org.UnitID) error {
 
 // isInAudience reports whether a person may sign or receive the document.
 func (s State) isInAudience(who PersonID, ref OfficialRef) bool {
-	return who != "" && (ref.Item == "" || s.MaySeeItem(who, ref.Item))
+	item := s.RestrictedItemOf(ref)
+	return who != "" && (item == "" || s.MaySeeItem(who, item))
 }
 
 func (c RemoveOfficial) decide(o officialDecision) error {
@@ -197,7 +198,7 @@ func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date)
 	}
 
 	out.Recipients = slices.DeleteFunc(slices.Clone(out.Recipients), func(r org.Recipient) bool { return room.RemovedPersonIDs[r.Person] })
-	if ref.Item != "" {
+	if s.RestrictedItemOf(ref) != "" {
 		out.Recipients = []org.Recipient{{Participants: true}}
 	}
 

@@ -270,6 +270,7 @@ func sortedPeople(who []PersonID) []PersonID {
 func (s State) withParticipant(p Participant) State {
 	s.People = withEntry(s.People, p.Person, p)
 	s = s.withFormerParticipant(p.Person, nil)
+	s = s.withConsultationReader(p.Person)
 	if p.HasRole(Projector) {
 		s.Seating = s.Seating.Assign(p.Person, 0)
 	}

@@ -47,6 +47,10 @@ func (d *decision) takeOver(c TakeOver) error {
 		return newRefusal(NotAllowed, c.Kind())
 	}
 
+	if d.isOutsideSubject(d.actor.Person) {
+		return newRefusal(OutsideAudience, "person")
+	}
+
 	who, takesPart := d.state.People[d.actor.Person]
 	if !takesPart {
 		if len(d.state.People) >= MaxParticipants {

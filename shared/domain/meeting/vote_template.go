@@ -16,7 +16,7 @@ const (
 	TemplateElection             = "election"   // secret election from several candidates
 	TemplateChoiceAmongProposals = "choice"     // choice among proposals
 	TemplateStrawPoll            = "straw"      // non-binding
-	TemplateWrittenOpinions      = "opinion"    // written opinions before the meeting
+	TemplateWrittenOpinions      = "opinion"    // a question of a consultation
 )
 
 // VoteTemplates returns the default vote plans, which a committee may adapt. The caller must add the question to each

@@ -69,8 +69,12 @@ func lastOccasion(state meeting.State, now time.Time) time.Time {
 }
 
 // title returns the title of a meeting or consultation for an e-mail. A consultation is usually named after its
-// documents, so the result is empty if one of them is confidential.
+// documents, so the result is empty if one of them is confidential. It is also empty for a restricted consultation.
 func (s Service) title(state meeting.State) string {
+	if state.IsRestrictedConsultation() {
+		return ""
+	}
+
 	isConfidential := func(d meeting.Document) bool {
 		return d.Handling.IsConfidential() || s.Registry.Confidential().IsConfidential(d.LatestVersion().Hash)
 	}

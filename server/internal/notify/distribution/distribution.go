@@ -194,15 +194,16 @@ func (s Service) drop(ctx context.Context, unsent []mailqueue.Delivery) error {
 	return nil
 }
 
-// isAttached is false for the minutes of a restricted item and for a confidential file, because e-mail passes through
+// isAttached is false for a document about a restricted item and for a confidential file, because e-mail passes through
 // external servers.
-func (s Service) isAttached(v meeting.OfficialVersion) bool {
-	return v.Ref.Item == "" && v.LatestFile().Bytes <= maxAttachmentBytes && !s.Registry.Confidential().IsConfidential(v.LatestFile().Hash)
+func (s Service) isAttached(state meeting.State, v meeting.OfficialVersion) bool {
+	file := v.LatestFile()
+	return state.RestrictedItemOf(v.Ref) == "" && file.Bytes <= maxAttachmentBytes && !s.Registry.Confidential().IsConfidential(file.Hash)
 }
 
 // Attachment returns the latest file of a version, or nil if it is restricted or too large for e-mail.
 func (s Service) Attachment(ctx context.Context, state meeting.State, v meeting.OfficialVersion) (*mailqueue.Attachment, error) {
-	if !s.isAttached(v) {
+	if !s.isAttached(state, v) {
 		return nil, nil
 	}
 
@@ -257,7 +258,7 @@ func (s Service) hasExpired(p roster.Person) bool {
 // documentSubject returns the subject of a document for an e-mail. It is withheld, as "", if the file or the meeting's title
 // is, or if it may quote a confidential draft.
 func (s Service) documentSubject(state meeting.State, v meeting.OfficialVersion) string {
-	if !s.isAttached(v) || s.title(state) == "" || s.isOfConfidentialDraft(state, v.Ref) {
+	if !s.isAttached(state, v) || s.title(state) == "" || s.isOfConfidentialDraft(state, v.Ref) {
 		return ""
 	}
 	return state.OfficialSubject(v.Ref, v.Version)
@@ -299,7 +300,7 @@ func (s Service) announcement(state meeting.State, v meeting.OfficialVersion) st
 	if old, ok := earlier.Predecessor(); ok && old.WasIssued() {
 		lines = append(lines, "Văn bản này thay thế "+describe(old)+" đã ban hành trước đây.")
 	}
-	if s.isAttached(v) {
+	if s.isAttached(state, v) {
 		return strings.Join(append(lines, "Văn bản được gửi kèm thư này và có trong ứng dụng Phòng họp không giấy."), "\n")
 	}
 

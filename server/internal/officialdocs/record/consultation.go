@@ -52,7 +52,7 @@ func (b *meetingRecordBuilder) trackConsultation(e meeting.Event) {
 	case meeting.ConsultationSent:
 		*h = consultationHistory{firstDeadline: b.state.Ends, people: b.state.People, left: map[meeting.PersonID]time.Time{}}
 	case meeting.ParticipantRemoved:
-		if h.left != nil {
+		if h.left != nil && b.state.Phase != meeting.Closed { // a later removal only ends the access
 			h.left[body.Person] = e.At
 		}
 	case meeting.ParticipantSet:

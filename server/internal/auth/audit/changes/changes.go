@@ -172,14 +172,14 @@ func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audi
 		return audit.Entry{
 			Action: protocol.AuditParticipantSet,
 			Object: string(p.Person),
-			Title:  p.Name + " · " + s.Title,
+			Title:  p.Name + " · " + s.PublicTitle(),
 			Detail: strings.Join(roles, " "),
 		}, true
 	case meeting.ParticipantRemoved:
 		return audit.Entry{
 			Action: protocol.AuditParticipantRemoved,
 			Object: string(e.Person),
-			Title:  r.Log.NameOf(string(e.Person)) + " · " + s.Title,
+			Title:  r.Log.NameOf(string(e.Person)) + " · " + s.PublicTitle(),
 		}, true
 	case meeting.ItemAdded:
 		return r.audienceEntry(s, e.ID, e.Restricted, e.Audience), e.Restricted || len(e.Audience) > 0
@@ -191,15 +191,15 @@ func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audi
 			Action:   protocol.AuditSettingChanged,
 			Category: protocol.AuditRights,
 			Object:   e.Kind(),
-			Title:    s.Title,
+			Title:    s.PublicTitle(),
 			Detail:   string(data),
 		}, true
 	case meeting.DocumentAttached:
-		return audit.Entry{Action: protocol.AuditAttached, Object: e.Hash, Title: e.Name, Detail: s.Title}, true
+		return audit.Entry{Action: protocol.AuditAttached, Object: e.Hash, Title: e.Name, Detail: s.PublicTitle()}, true
 	case meeting.DocumentReplaced:
-		return audit.Entry{Action: protocol.AuditAttached, Object: e.Hash, Title: e.Name, Detail: s.Title}, true
+		return audit.Entry{Action: protocol.AuditAttached, Object: e.Hash, Title: e.Name, Detail: s.PublicTitle()}, true
 	case meeting.DocumentRemoved:
-		return audit.Entry{Action: protocol.AuditDetached, Object: e.Hash, Title: e.Name, Detail: s.Title}, true
+		return audit.Entry{Action: protocol.AuditDetached, Object: e.Hash, Title: e.Name, Detail: s.PublicTitle()}, true
 	}
 
 	entry = r.officialEntry(s, event)
@@ -216,7 +216,7 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 		return audit.Entry{
 			Action: action,
 			Object: cmp.Or(hash, v.LatestFile().Hash),
-			Title:  s.OfficialTitle(v) + " · " + s.Title,
+			Title:  s.OfficialTitle(v) + " · " + s.PublicTitle(),
 			Detail: strings.Join(roles, " "),
 		}
 	}
@@ -240,13 +240,13 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 		return audit.Entry{
 			Action: protocol.AuditApproved,
 			Object: string(event.Item),
-			Title:  "Kết luận nội dung " + s.ItemNumber(event.Item) + " · " + s.Title,
+			Title:  "Kết luận nội dung " + s.ItemNumber(event.Item) + " · " + s.PublicTitle(),
 		}
 	case meeting.AttendanceCorrected:
 		return audit.Entry{
 			Action: protocol.AuditAttendanceCorrected,
 			Object: string(e.Person),
-			Title:  r.Log.NameOf(string(e.Person)) + " · " + s.Title,
+			Title:  r.Log.NameOf(string(e.Person)) + " · " + s.PublicTitle(),
 			Detail: string(e.As),
 		}
 	}
@@ -266,5 +266,5 @@ func (r Recorder) audienceEntry(s meeting.State, item meeting.ItemID, restricted
 		action = protocol.AuditItemRestricted
 	}
 
-	return audit.Entry{Action: action, Object: string(item), Title: s.Title, Detail: strings.Join(names, ", ")}
+	return audit.Entry{Action: action, Object: string(item), Title: s.PublicTitle(), Detail: strings.Join(names, ", ")}
 }
