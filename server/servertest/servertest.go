@@ -363,6 +363,7 @@ func (r *Room) Start() {
 		webhooks.Job(),
 		figures.Job(),
 		mailQueue.Job(),
+		r.services.Registry.PollAudienceJob(),
 	}, r.services.Erasure.Jobs()...)
 	runner := r.services.NewJobRunner(r.deps.Logger)
 	running.Go(func() { runner.Run(ctx, background...) })

@@ -1,10 +1,13 @@
 package protocol
 
 import (
-"time"
+	"time"
 
-"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/meeting"
 )
+
+// GetBlankAnswerForm returns the PDF on which a member answers by hand. See [Y6].
+const GetBlankAnswerForm Endpoint[None, File] = "GET /v1/meetings/{meeting}/answer-form"
 
 // ConsultationStatus describes a request for written opinions in the meeting list. Once it is sent, the entry's Starts
 // is the time of sending and its Ends is the deadline.
@@ -12,8 +15,8 @@ type ConsultationStatus struct {
 	// Stage is a meeting.ConsultationStage.
 	Stage string `json:"stage"`
 	// Subject is the agenda item to which it belongs, or zero. IsRestricted is meeting.State.IsRestrictedConsultation.
-	Subject meeting.Subject `json:"subject,omitzero"`
-	IsRestricted bool `json:"is_restricted,omitempty"`
+	Subject      meeting.Subject `json:"subject,omitzero"`
+	IsRestricted bool            `json:"is_restricted,omitempty"`
 	// Asked and Answered count members. Questions and Passed count questions; Passed is 0 until the end.
 	Asked     int `json:"asked,omitempty"`
 	Answered  int `json:"answered,omitempty"`

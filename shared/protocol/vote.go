@@ -2,15 +2,13 @@ package protocol
 
 import "phonghop/shared/domain/poll"
 
-// Endpoints for votes and their records. See [Q7] to [Q14].
+// Endpoints for votes and their records. See [Q7] to [Q13].
 const (
 	GetVote               Endpoint[None, VoteView]                        = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}"
 	IssueBallotCredential Endpoint[CredentialRequest, CredentialResponse] = "POST /v1/meetings/{meeting}/items/{item}/votes/{vote}/credential"
 	CastSecretBallot      Endpoint[SecretBallot, BallotResponse]          = "POST /v1/ballots"
 	ListBallots           Endpoint[None, BallotList]                      = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/ballots"
 	GetVoteRecord         Endpoint[None, File]                            = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/report{?format}"
-	GetOpinionReport      Endpoint[None, File]                            = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions{?format}"
-	GetOpinionForm        Endpoint[None, File]                            = "GET /v1/meetings/{meeting}/items/{item}/votes/{vote}/opinions/{person}"
 )
 
 // Bodies of the vote routes; see SPEC.md, section Q. Byte strings are base64 in JSON.
@@ -83,9 +81,3 @@ type (
 
 // BallotFormat identifies version 1 of the BallotList format.
 const BallotFormat = "phonghop ballots 1"
-
-// Reports on written opinions: a summary table, and the forms of everyone who responded.
-const (
-	OpinionReportSummary = "summary"
-	OpinionReportForms   = "forms"
-)

@@ -22,13 +22,13 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 	members := s.ConsultedMembers()
 	questions := s.ConsultationQuestions()
 	status := protocol.ConsultationStatus{
-		Stage:      string(s.ConsultationStage()),
-		Subject: s.Consultation.Subject,
+		Stage:        string(s.ConsultationStage()),
+		Subject:      s.Consultation.Subject,
 		IsRestricted: s.IsRestrictedConsultation(),
-		Asked:      len(members),
-		Questions:  len(questions),
-		Reminded:   s.RemindedAt,
-		ReportedIn: s.Consultation.ReportedIn,
+		Asked:        len(members),
+		Questions:    len(questions),
+		Reminded:     s.RemindedAt,
+		ReportedIn:   s.Consultation.ReportedIn,
 	}
 
 	b.RSVPByPerson = nil

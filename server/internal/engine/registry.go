@@ -70,7 +70,7 @@ type Options struct {
 	onPersonRemoved func(roster.PersonID)
 
 	// The actorPool sets the fields below for its actors.
-	committedStateOf func(ctx context.Context, id string) (meeting.State, error)
+	committedStateOf    func(ctx context.Context, id string) (meeting.State, error)
 	storedSummary       func(id string) []byte // returns the stored summary body
 	onEvicted           func(*MeetingActor)    // called after an actor was evicted
 	stateVersionCounter *atomic.Uint64         // version counter shared by all meetings
@@ -140,11 +140,11 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 // newRegistry connects all parts except the roster's actor. It reads nothing from the log.
 func newRegistry(options Options, epoch *LogEpochTracker) *Registry {
 	reg := &Registry{
-		epoch:        epoch,
-		confidential: newConfidentialFiles(),
-		signals:      newChangeSignals(),
+		epoch:            epoch,
+		confidential:     newConfidentialFiles(),
+		signals:          newChangeSignals(),
 		changedAudiences: newChangedAudiences(),
-		loading:      &LoadingBrowsers{clock: options.Clock},
+		loading:          &LoadingBrowsers{clock: options.Clock},
 	}
 
 	options.room = func() roster.State { return reg.rosterActor.State() }

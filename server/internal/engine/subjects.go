@@ -116,4 +116,3 @@ func (a *MeetingActor) addSubjectMeeting(c *Command) *meeting.Refusal {
 	c.Actor.SubjectMeeting = &state
 	return nil
 }
-

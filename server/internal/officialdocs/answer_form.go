@@ -64,3 +64,23 @@ func (s *Service) storeAnswerForm(ctx context.Context, o openedDocument) error {
 
 	return s.Registry.ExecuteTrusted(ctx, o.Meeting, who, command(answeredAt, file, anchors.Chair))
 }
+
+// BlankAnswerForm returns the PDF on which a member answers a consultation by hand. Every participant may have it, once the request
+// is sent. See [Y6].
+func (s *Service) BlankAnswerForm(ctx context.Context, caller meeting.PersonID, meetingID string) (File, error) {
+	o, err := s.open(ctx, caller, ID{Meeting: meetingID, Ref: meeting.AnswerRef})
+	if err != nil {
+		return File{}, err
+	}
+	if stage := o.state.ConsultationStage(); stage != meeting.StageOpen && stage != meeting.StageClosed {
+		return File{}, refuse(meeting.BadState, string(stage))
+	}
+
+	data, err := s.MeetingData(ctx, meetingID)
+	if err != nil {
+		return File{}, err
+	}
+
+	name := protocol.FileNameParts{Kind: "Phiếu ghi ý kiến", Date: o.state.Starts}.Name("pdf")
+	return File{Name: name, Write: data.BlankAnswerForm}, nil
+}

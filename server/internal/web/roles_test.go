@@ -160,7 +160,7 @@ func (p *roleFixture) send(t *testing.T, row routeCase, role string, at requestT
 		"{hash}",
 		at.hash,
 		"{vote}",
-		map[bool]string{true: "written", false: "secret"}[strings.Contains(path, "/opinions")],
+		"secret",
 		"{page}",
 		"1",
 		"deliveries/{document}",

@@ -251,6 +251,7 @@ var routeCases = []routeCase{
 	route(protocol.TimestampDocument, "O19", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.IssueDocument, "O8", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.CreateAnswerForm, "Y6", allowIfBoth(allowAnySignedIn, denyAsNotFound)), // a meeting has no answers
+	route(protocol.GetBlankAnswerForm, "Y6", allowIfBoth(allowAnySignedIn, denyAsNotFound)),
 	route(protocol.GetNumberRegister, "O6", allowUploaders),
 	route(protocol.SaveTemplate, "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound)).withBody("no DOCX"),
 	route(protocol.GetSampleTemplate, "H32", allowIfBoth(allowAdminsOnly, denyAsNotFound)),
@@ -264,8 +265,6 @@ var routeCases = []routeCase{
 	route(protocol.IssueBallotCredential, "Q8", allowItemViewers).withBody("{}"),
 	route(protocol.ListBallots, "Q11", allowOnly(protocol.CodeNotFound)), // nothing is announced
 	route(protocol.GetVoteRecord, "Q13", allowItemViewers),
-	route(protocol.GetOpinionReport, "Q14", allowItemViewers),
-	route(protocol.GetOpinionForm, "Q14", allowItemViewers).withQuery("form=forms"),
 	route(protocol.CastSecretBallot, "Q9", allowEveryone).withBody("{}"),
 	route(protocol.CreateExport, "X1", allowIfBoth(allowAnyPerson, allowParticipants)).withBody(`{"kind":"pack","meeting":"m1"}`),
 	route(protocol.GetExportStatus, "X2", allowOnly(protocol.CodeNotFound)), // nobody has that export

@@ -53,6 +53,7 @@ type consultation struct {
 	now     time.Time
 	removed map[meeting.PersonID]bool
 	room    roster.State
+	subject *meeting.State // the meeting to whose item it belongs, or nil
 }
 
 // try gives a command as a person, or as the server if who is empty.
@@ -63,6 +64,10 @@ func (c *consultation) try(who meeting.PersonID, cmd meeting.Command) meeting.Co
 		IsServer:          who == "",
 		RemovedFromRoster: c.removed,
 		Roster:            c.room,
+	}
+
+	if c.SubjectMeetingFor(cmd) != "" {
+		actor.SubjectMeeting = c.subject
 	}
 
 	switch cmd.(type) {

@@ -2,6 +2,7 @@ package generator
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/record"
+	"phonghop/server/typeset"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -89,14 +91,22 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 }
 
 func (s MeetingData) consultationDocuments() []decree30.Block {
+	if text := s.consultationDocumentsText(); text != "" {
+		return []decree30.Block{paragraphPart("documents", text)}
+	}
+	return nil
+}
+
+// consultationDocumentsText names the documents that were sent with the request, or is "" if there are none.
+func (s MeetingData) consultationDocumentsText() string {
 	var titles []string
 	for _, d := range s.Meeting.Consultation.Documents {
 		titles = append(titles, d.Title)
 	}
 	if len(titles) == 0 {
-		return nil
+		return ""
 	}
-	return []decree30.Block{paragraphPart("documents", "Tài liệu kèm theo: "+strings.Join(titles, "; ")+".")}
+	return "Tài liệu kèm theo: " + strings.Join(titles, "; ") + "."
 }
 
 // consultationRule states how the answers were counted.
@@ -276,4 +286,61 @@ func (s MeetingData) AnswerForm(who meeting.PersonID) (decree30.Document, time.T
 
 	out.Body = append(out.Body, decree30.Paragraph("Hệ thống nhận ý kiến này lúc "+s.formatDateTime(m.Answer.At)+"./."))
 	return out, m.Answer.At, nil
+}
+
+// remarkTitle returns the label for the remark on an option.
+func remarkTitle(option poll.Option) string {
+	if option.Side == poll.Against {
+		return "Lý do"
+	}
+	return "Nội dung ý kiến"
+}
+
+// BlankAnswerForm writes the PDF of a form on which a member answers by hand. It returns ErrNotHeld until the request is sent.
+func (s MeetingData) BlankAnswerForm(w io.Writer) error {
+	const remarkLines = 3
+	c := s.Meeting.Consultation
+	if len(c.Questions) == 0 {
+		return ErrNotHeld
+	}
+
+	title := typeset.Sanitize(s.Meeting.Title)
+	d := typeset.New(typeset.Options{Title: "Phiếu ghi ý kiến: " + title, Author: s.Room, Date: c.Sent.In(s.Zone), BodySize: 13})
+	d.DrawLetterhead(s.unnumberedLetterhead())
+	d.Title("PHIẾU GHI Ý KIẾN", title)
+
+	d.Text("Họ và tên: " + strings.Repeat(".", 100))
+	d.Text("Chức vụ: " + strings.Repeat(".", 102))
+	if documents := s.consultationDocumentsText(); documents != "" {
+		d.Text(typeset.Sanitize(documents))
+	}
+
+	d.Text("Hạn trả lời: " + s.formatDateTime(c.Deadline) + ".")
+	if c.Questions[0].Plan.CountsSilenceAsConsent() {
+		d.Text(s.translate("vote.silence.warning") + ".")
+	}
+	d.Text("__Với mỗi nội dung, đánh dấu X vào một ô.__")
+
+	for n, v := range c.Questions {
+		first, rest, _ := strings.Cut(v.Plan.Question, "\n")
+		d.Section(fmt.Sprintf("%d. %s", n+1, typeset.Sanitize(first)), 1)
+		for line := range strings.Lines(rest) {
+			d.Text(typeset.Sanitize(line))
+			d.KeepWithNext()
+		}
+
+		for _, option := range v.Plan.Poll.Options {
+			d.Checkbox(typeset.Sanitize(option.LabelPhrase().Render(s.translate)), false)
+			d.KeepWithNext()
+		}
+
+		d.Text("Lý do không đồng ý, hoặc nội dung ý kiến:")
+		d.KeepWithNext()
+		d.DrawDottedLines(remarkLines)
+	}
+
+	d.AddVerticalSpace(2)
+	d.DrawPlaceAndDate(s.letterhead(official.Minutes).Place, time.Time{})
+	d.DrawSignatureOnRight(typeset.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Note: "(Ký, ghi rõ họ tên)"})
+	return d.Write(w)
 }

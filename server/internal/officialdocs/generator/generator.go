@@ -56,7 +56,7 @@ type Vote struct {
 
 // VoteDocuments returns the data for the documents of a vote on an item. voting, result and digest are the vote as the
 // reader may see it. All other facts come from the meeting's record, so they agree with the minutes.
-func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting, result poll.Result, digest string) WrittenOpinionReport {
+func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting, result poll.Result, digest string) Vote {
 	s.Item = itemID
 	item, _ := s.Meeting.Item(itemID)
 	setting := item.VoteSettings[voting.ID]
@@ -96,7 +96,7 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 	}
 
 	out.remarks = append(s.rollRemarks(voting.Roll, result, setting.People), out.remarks...)
-	return WrittenOpinionReport{Vote: out, Document: setting.Document}
+	return out
 }
 
 func (v Vote) translatePhrase(p poll.Phrase) string { return p.Render(v.Translate) }

@@ -36,7 +36,7 @@ func figureAfter(text, labels string) int {
 	return n
 }
 
-// checkVoteDocuments checks that the protocol of each vote, and the summary of each written poll, has the same issuer,
+// checkVoteDocuments checks that the protocol of each vote has the same issuer,
 // secretary, figures and verdict as the minutes.
 func (m *randomMeeting) checkVoteDocuments() {
 	data := m.data()
@@ -74,18 +74,6 @@ func (m *randomMeeting) checkVoteDocuments() {
 				inMinutes, protocol, "tổng số thành viên", "khi biểu quyết",
 				"số phiếu gửi đi|số người được lấy ý kiến", "không tán thành", "không đồng ý",
 			)
-
-			if vote.isWrittenOpinion() {
-				m.compareFigures(
-					inMinutes,
-					vote.countsSentence(),
-					"số phiếu gửi đi",
-					"số phiếu nhận về",
-					"đồng ý",
-					"không đồng ý",
-					"ý kiến khác",
-				)
-			}
 		}
 	}
 }

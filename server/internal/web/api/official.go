@@ -51,14 +51,12 @@ func (h *OfficialHandler) Register(r *httpx.Router) {
 
 	httpx.Handle(r, protocol.CreateAnswerForm, h.createAnswerForm,
 		httpx.Route{Summary: "Generate the form of one's written opinion for signing"})
+	httpx.Handle(r, protocol.GetBlankAnswerForm, download(h.Admission, h.serveBlankAnswerForm),
+		httpx.Route{Summary: "Get the blank form for a written opinion", Produces: "pdf"})
 	httpx.Handle(r, protocol.GetAttendanceList, download(h.Admission, h.serveAttendanceList),
 		httpx.Route{Summary: "Get the attendance list", Produces: "pdf xlsx"})
 	httpx.Handle(r, protocol.GetVoteRecord, download(h.Admission, h.serveVoteRecord),
 		httpx.Route{Summary: "Get the record of a vote", Produces: "pdf docx csv json"})
-	httpx.Handle(r, protocol.GetOpinionReport, download(h.Admission, h.serveOpinionPollReport),
-		httpx.Route{Summary: "Get the summary of written opinions", Produces: "pdf docx"})
-	httpx.Handle(r, protocol.GetOpinionForm, download(h.Admission, h.serveOpinionPollForm),
-		httpx.Route{Summary: "Get a person's written opinion", Produces: "pdf"})
 }
 
 // officialID returns the document that the URL identifies.
@@ -159,6 +157,10 @@ func (h *OfficialHandler) createAnswerForm(r httpx.Request) (protocol.SigningTar
 	return h.Service.CreateAnswerForm(r.Context(), r.Caller.Person.ID, r.PathValue("meeting"))
 }
 
+func (h *OfficialHandler) serveBlankAnswerForm(r httpx.Request) (officialdocs.File, error) {
+	return h.Service.BlankAnswerForm(r.Context(), r.Caller.Person.ID, r.PathValue("meeting"))
+}
+
 func (h *OfficialHandler) serveAttendanceList(r httpx.Request) (officialdocs.File, error) {
 	return h.Service.AttendanceList(r.Context(), r.Caller.Person.ID, r.PathValue("meeting"), r.Query("sitting"), r.Query("format"))
 }
@@ -170,12 +172,4 @@ func voteID(r httpx.Request) officialdocs.VoteID {
 
 func (h *OfficialHandler) serveVoteRecord(r httpx.Request) (officialdocs.File, error) {
 	return h.Service.VoteRecord(r.Context(), r.Caller.Person.ID, voteID(r), r.Query("format"))
-}
-
-func (h *OfficialHandler) serveOpinionPollReport(r httpx.Request) (officialdocs.File, error) {
-	return h.Service.OpinionPollReport(r.Context(), r.Caller.Person.ID, voteID(r), r.Query("format"))
-}
-
-func (h *OfficialHandler) serveOpinionPollForm(r httpx.Request) (officialdocs.File, error) {
-	return h.Service.OpinionPollForm(r.Context(), r.Caller.Person.ID, voteID(r), meeting.PersonID(r.PathValue("person")))
 }
