@@ -12,8 +12,6 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-const secondSecretary meeting.PersonID = "second-secretary"
-
 // newSubjectMeeting returns a draft meeting with the items "open", to which guest is invited, and "closed", which member may not see.
 func newSubjectMeeting(t *testing.T) *consultation {
 	m := &consultation{t: t, now: consultationStart}

@@ -52,7 +52,6 @@ type MeetingEditorView struct {
 	DraftDeletion DraftDeletion
 	// CanCancel and CanReschedule apply to a published meeting. Conflicts is empty once a sitting is in progress.
 	CanCancel, CanReschedule bool
-	LateAdvanceVotes         []LateAdvanceVote
 	Conflicts                []ScheduleConflict
 	// CanAttachDocuments means that the user may add documents, even after the meeting is closed.
 	CanAttachDocuments bool

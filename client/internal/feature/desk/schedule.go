@@ -14,36 +14,6 @@ func (out *MeetingEditorView) addScheduleActionsAndConflicts(v session.View, s m
 	if out.CanDiscard || out.CanReschedule {
 		out.Conflicts = scheduleConflicts(v, out.ID, s, out.Form)
 	}
-	if out.CanReschedule {
-		out.LateAdvanceVotes = lateAdvanceVotes(s)
-	}
-}
-
-// LateAdvanceVote is an advance vote whose deadline is after the start of the meeting, because the meeting was moved.
-type LateAdvanceVote struct {
-	ItemNumber string
-	Deadline   time.Time
-}
-
-func lateAdvanceVotes(s meeting.State) (out []LateAdvanceVote) {
-	if s.Starts.IsZero() || s.Rescheduled.At.IsZero() {
-		return nil
-	}
-
-	for _, id := range s.Agenda {
-		for _, v := range s.Contents[id].Votes {
-			deadline := v.Deadline
-			if v.State == meeting.Prepared {
-				deadline = v.Plan.Until
-			}
-			canStillRun := v.State == meeting.Prepared || v.State == meeting.AcceptingBallots
-			if v.Plan.InAdvance && canStillRun && deadline.After(s.Starts) {
-				out = append(out, LateAdvanceVote{s.ItemNumber(id), deadline})
-			}
-		}
-	}
-
-	return out
 }
 
 // ScheduleConflict is another meeting that needs the same venue or a same chair at the same time.

@@ -3,6 +3,7 @@ package consultations
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -113,6 +114,29 @@ func (d Desk) Save(id string, f Draft) (string, error) {
 	})
 }
 
+// CreateForItem creates a draft that belongs to an agenda item, with the item's documents except confidential ones. It needs the
+// server, which chooses the people. done is called once, on any goroutine. The ID is set if the draft exists, also with an error.
+func (d Desk) CreateForItem(subject meeting.Subject, done func(id string, err error)) {
+	v := d.device.SessionView()
+	id := uuid.NewString()
+	create := meeting.Create{Description: meeting.Description{Purpose: meeting.ForOpinions}, Subject: subject}
+
+	d.device.RunRequest(func(ctx context.Context, s *session.Server) {
+		if err := s.Send(ctx, session.Command(id, create), nil); err != nil {
+			done("", err)
+			return
+		}
+
+		var errs error
+		for _, doc := range v.Meetings[subject.Meeting].Contents[subject.Item].Documents {
+			if !doc.Handling.IsConfidential() && !v.Roster.ErasedFiles[doc.LatestVersion().Hash] {
+				errs = errors.Join(errs, s.Send(ctx, session.Command(id, doc.AttachCopy(meeting.ConsultationItem, doc.ID)), nil))
+			}
+		}
+		done(id, errs)
+	}, func(err error) { done("", err) })
+}
+
 // SetMembers sets who is asked in a draft.
 func (d Desk) SetMembers(id string, members []meeting.PersonID) error {
 	return d.changePeople(id, members, func(p meeting.Participant) meeting.Participant {
@@ -175,7 +199,8 @@ func (d Desk) changePeople(id string, added []meeting.PersonID, change func(meet
 }
 
 // Offers lists the user's finished consultations whose result has yet to be announced at a meeting, for the agenda of
-// the given meeting. A result is offered again if its meeting was called off, or its item was removed from this one.
+// the given meeting. A result is offered again if its meeting was called off, or its item was removed from this one. A restricted
+// result is never offered.
 func (d Desk) Offers(meetingID string) (out []Row) {
 	v := d.device.SessionView()
 	now := v.Now(d.device.Now())
@@ -194,7 +219,7 @@ func (d Desk) Offers(meetingID string) (out []Row) {
 		isOfOtherBody := m.Body != "" && target.Body != "" && m.Body != target.Body
 		isRecentlyClosed := status.Stage == string(meeting.StageClosed) && now.Sub(m.Since) < offerPeriod
 		isSecretary := slices.Contains(m.Roles, string(meeting.Secretary))
-		if needsReport && isRecentlyClosed && isSecretary && !isOfOtherBody && !isOnAgenda {
+		if needsReport && isRecentlyClosed && isSecretary && !isOfOtherBody && !isOnAgenda && !status.IsRestricted {
 			out = append(out, buildRow(m, false, now))
 		}
 	}

@@ -41,15 +41,20 @@ func BuildRegister(v session.View, now time.Time) Register {
 	out := Register{Status: agenda.SyncStatusOf(v), CanCreate: v.Me.IsSecretary()}
 	for _, m := range v.List.NonMeetings {
 		if m.Purpose == string(meeting.ForOpinions) && m.Discarded == "" {
-			row := buildRow(m, v.Meetings[m.ID].HasAnswered(v.Me.ID), now)
-			row.IsUnsent = len(v.Outbox) > 0 && agenda.HasUnsent[meeting.AnswerConsultation](agenda.NewMeetingContext(v, m.ID, now), nil)
-			out.Rows = append(out.Rows, row)
+			out.Rows = append(out.Rows, buildOwnRow(v, m, now))
 		}
 	}
 
 	rank := func(r Row) int { return slices.Index([]bool{r.NeedsAction, r.Sent.IsZero(), true}, true) }
 	slices.SortStableFunc(out.Rows, func(a, b Row) int { return cmp.Compare(rank(a), rank(b)) })
 	return out
+}
+
+// buildOwnRow is buildRow with what this device knows of the user's answer.
+func buildOwnRow(v session.View, m protocol.MeetingSummary, now time.Time) Row {
+	row := buildRow(m, v.Meetings[m.ID].HasAnswered(v.Me.ID), now)
+	row.IsUnsent = len(v.Outbox) > 0 && agenda.HasUnsent[meeting.AnswerConsultation](agenda.NewMeetingContext(v, m.ID, now), nil)
+	return row
 }
 
 // buildRow builds the row of a list entry. answeredHere is true if the device has an answer that the list may lack.
@@ -111,6 +116,9 @@ type View struct {
 	meeting.Consultation
 	Title, CancelReason, ApproverName string
 	Stage                             meeting.ConsultationStage
+	// MeetingTitle and ItemNumber name the Subject. The title is "" if the user cannot see that meeting, and the number until it is loaded.
+	MeetingTitle, ItemNumber string
+	IsRestricted             bool
 	// Deadline is, before the sending, the deadline that an approval would set now.
 	Deadline, Reminded time.Time
 	Rule               poll.Rule
@@ -167,6 +175,8 @@ func BuildView(c agenda.MeetingContext) View {
 	out.ApproverName = c.PersonName(s.Consultation.Sent.By)
 	out.Deadline = s.Ends
 	out.Reminded = c.RemindedAt()
+	out.IsRestricted = s.IsRestrictedConsultation()
+	out.MeetingTitle, out.ItemNumber = nameSubject(c.View, out.Subject)
 
 	if out.Sent.At.IsZero() {
 		out.Deadline = meeting.ConsultationDeadline(c.View.Roster.DaysOff, c.Now, out.Workdays)
@@ -221,6 +231,15 @@ func BuildView(c agenda.MeetingContext) View {
 	}
 
 	return out
+}
+
+func nameSubject(v session.View, subject meeting.Subject) (meetingTitle, itemNumber string) {
+	for _, m := range v.List.Meetings {
+		if m.ID == subject.Meeting {
+			return m.Title, v.Meetings[m.ID].ItemNumber(subject.Item)
+		}
+	}
+	return "", ""
 }
 
 func buildMembers(c agenda.MeetingContext) (out []Member) {

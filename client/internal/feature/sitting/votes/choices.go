@@ -103,7 +103,7 @@ func (s VoteSettings) applyToPlan(p *meeting.VotePlan) {
 	p.Poll.AllowRemarks = s.AllowRemarks && open
 	p.AllowLate = s.AllowLateVoters
 	p.AutoClose = s.AutoClose
-	p.WaitForOffline = s.WaitForDisconnected && !p.InAdvance
+	p.WaitForOffline = s.WaitForDisconnected
 }
 
 // EligibleVoters lists the people from whom the voters of an item's vote can be chosen.

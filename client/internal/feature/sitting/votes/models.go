@@ -6,7 +6,6 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/domain/workday"
 )
 
 // BallotState is the status of the user's ballot.
@@ -85,10 +84,10 @@ type BallotView struct {
 	AllowsChanges          bool
 	// Obstacle is why a user who has a seat cannot vote in the open vote, such as meeting.NotPresent, or "".
 	Obstacle meeting.Code
-	// IsWrittenOpinion is true if the vote collects written opinions, which voters can give at any time before
-	// Deadline. A zero Deadline means that the vote is closed manually.
-	IsWrittenOpinion bool
-	Deadline         time.Time
+	// IsInAdvance marks a vote that release 0.1.0 held in writing, outside its item's turn. It is shown only on request. AnswerBy is
+	// its deadline while it is open, or zero; it has no countdown.
+	IsInAdvance bool
+	AnswerBy    time.Time
 
 	BallotState BallotState
 	ErrorCode   string // set for BallotRefused
@@ -145,8 +144,7 @@ type VoteResult struct {
 	NamedBallots []VoterWithChoice
 	// BallotListDigest is the hash of a secret vote's ballot list.
 	BallotListDigest string
-	// IsWrittenOpinion is true if the vote collects written opinions. In such a vote nobody counts as absent.
-	IsWrittenOpinion bool
+	IsInAdvance      bool // see BallotView
 	// CanRepeatAsNonSecret is true if this secret vote is tied and repeating it as a non-secret vote could break the
 	// tie.
 	CanRepeatAsNonSecret bool
@@ -212,13 +210,10 @@ type VoteRow struct {
 	ResultIsPublic bool
 	// UserManagesVote is true if the user manages the vote and therefore sees the result before it is announced.
 	UserManagesVote bool
-	// IsWrittenOpinion is true if the vote collects written opinions. In such a vote nobody counts as absent.
-	IsWrittenOpinion bool
-	Deadline         time.Time // planned or actual deadline; zero if closed manually
-	// DeadlineUncertain is true if the deadline for written opinions, or its next extension, falls in a year whose
-	// holidays are not known yet. Deadlines depend on working days, so the date may be wrong.
-	DeadlineUncertain bool
-	CorrectionCount   int
+	// IsInAdvance and AnswerBy are as in BallotView.
+	IsInAdvance     bool
+	AnswerBy        time.Time
+	CorrectionCount int
 	// HasPendingCommand means that a command that changes the vote's state is waiting for the server.
 	HasPendingCommand bool
 	// The following fields report which actions are enabled. CanEnterTally and CanCorrectTally refer to the manual
@@ -244,9 +239,6 @@ type VoteListView struct {
 	// BodyDoubt applies to every decision of the meeting. IsCouncil is true if the meeting is of a council.
 	BodyDoubt meeting.BodyDoubt
 	IsCouncil bool
-	Now       time.Time
-	// DaysOff is the room's calendar of non-working days. It is used to compute deadlines in working days.
-	DaysOff workday.Calendar
 }
 
 // VoteOnProjector is a vote as the projector shows it.

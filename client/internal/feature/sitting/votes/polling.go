@@ -181,8 +181,6 @@ func (svc *Service) listVotes(meetingID string, isListed func(meeting.ItemID) bo
 	out := VoteListView{
 		Status:      agenda.SyncStatusOf(mc.View),
 		CurrentItem: mc.State.Current,
-		Now:         mc.Now,
-		DaysOff:     mc.View.Roster.DaysOff,
 	}
 
 	out.Sitting = len(mc.State.Sittings)
@@ -240,7 +238,7 @@ func (c meetingContext) memoisedVoteRow(item meeting.ItemID, v meeting.Voting, s
 	}
 
 	in.Now = c.Now.Truncate(time.Minute)
-	if end := voteDeadline(v); end.After(in.Now) && !end.After(c.Now) {
+	if end := v.Deadline; end.After(in.Now) && !end.After(c.Now) {
 		in.Now = end
 	}
 
@@ -283,19 +281,18 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 		BallotsReceived:  status.view.BallotsReceived,
 		UserManagesVote:  c.userManagesVote(v),
 		CorrectionCount:  len(v.Corrections),
-		IsWrittenOpinion: v.Plan.InAdvance,
-		Deadline:         voteDeadline(v),
+		IsInAdvance:      v.Plan.InAdvance,
+		AnswerBy:         answerBy(v),
 	}
 
 	out.Order = v.Order
-	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	out.Seats = v.Plan.DescribeSeats()
 	here := status.view
-	isKnown := status.loaded && out.UserManagesVote && !v.Plan.Manual // others are not told who is connected
+	isKnown := status.loaded && out.UserManagesVote && !v.Plan.Manual && !v.Plan.InAdvance // others are not told who is connected
 	absent := roll.Absent
 
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
-		if agenda.IsSittingInProgress(c.State.Phase) {
+		if agenda.IsSittingInProgress(c.State.Phase) && !v.Plan.InAdvance {
 			out.CannotPassReason = c.InTerms(p.WhyCannotPass(roll))
 		}
 		if !p.Rule.StandIns {
@@ -336,32 +333,11 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	return out
 }
 
-// voteDeadline returns the time at which a vote ends. If no actual deadline has been set yet, it returns the deadline
-// from the vote's plan.
-func voteDeadline(v meeting.Voting) time.Time {
-	if v.Deadline.IsZero() {
-		return v.Plan.Until
-	}
-	return v.Deadline
-}
-
-// isDeadlineUncertain reports whether the deadline for written opinions, or its next extension, falls in a year whose
-// holidays are not known yet.
-func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
-	off := c.View.Roster.DaysOff
-	end := voteDeadline(v)
-	if !v.Plan.InAdvance || end.IsZero() || v.State == meeting.Announced || v.State.IsVoid() {
-		return false
-	}
-	return !off.HasHolidaySchedule(end) ||
-		(v.State == meeting.AcceptingBallots && !off.HasHolidaySchedule(off.NextWorkday(end.AddDate(0, 0, 1))))
-}
-
 func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting, out *VoteRow) {
 	id := v.ID
 	out.CanEdit = v.State == meeting.Prepared && c.WouldAcceptCommand(meeting.PrepareVote{Item: item, Vote: id, Plan: v.Plan})
 	out.CanRemove = c.WouldCommandChangeState(meeting.RemoveVote{Item: item, Vote: id})
-	out.CanShowQuestion = !v.Plan.InAdvance && c.WouldCommandChangeState(meeting.PoseVote{Item: item, Vote: id})
+	out.CanShowQuestion = c.WouldCommandChangeState(meeting.PoseVote{Item: item, Vote: id})
 	out.CanOpen = c.WouldCommandChangeState(meeting.OpenVote{Item: item, Vote: id})
 	out.CanRemind = c.WouldCommandChangeState(meeting.RemindVoters{Item: item, Vote: id}) && len(v.PendingVoters()) > 0
 	out.CanClose = c.WouldCommandChangeState(meeting.CloseVote{Item: item, Vote: id})
@@ -370,7 +346,7 @@ func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting
 	out.CanRepeat = c.WouldCommandChangeState(meeting.RepeatVote{Item: item, Vote: id, NewID: id + "-again"})
 	out.CanEnterTally = c.canEnterTally(item, v)
 	out.CanCorrectTally = c.canCorrectTally(item, v)
-	out.CanRecordAttendance = !v.Plan.InAdvance && c.State.Phase == meeting.Open && c.State.People[c.Me].HasRole(meeting.Secretary)
+	out.CanRecordAttendance = c.State.Phase == meeting.Open && c.State.People[c.Me].HasRole(meeting.Secretary)
 
 	out.CanVoteOnBehalf = c.canVoteForOthers(v)
 	if out.CanVoteOnBehalf {
@@ -378,10 +354,19 @@ func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting
 	}
 
 	out.CanAnnounce = c.WouldCommandChangeState(meeting.AnnounceVote{Item: item, Vote: id, Recounts: v.Recounts})
+
+	if v.Plan.InAdvance { // it can be brought to an end, but consultations have replaced it
+		out.CanEdit = false
+		out.CanShowQuestion = false
+		out.CanOpen = false
+		out.CanRemind = false
+		out.CanExtend = false
+		out.CanRepeat = false
+		out.CanRecordAttendance = false
+	}
 }
 
-// ExtendVote gives a vote extra time. If the deadline has already passed, the extra time starts now. For a vote that
-// collects written opinions, the new deadline is moved to a working day.
+// ExtendVote gives a vote extra time. If the deadline has already passed, the extra time starts now.
 func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.findVote(ref)
@@ -394,12 +379,7 @@ func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
 		from = mc.Now
 	}
 
-	until := from.Add(extra)
-	if v.Plan.InAdvance {
-		until = mc.View.Roster.DaysOff.NextWorkday(until)
-	}
-
-	return svc.device.Submit(ref.Meeting, meeting.ExtendVote{Item: ref.Item, Vote: ref.Vote, Until: until})
+	return svc.device.Submit(ref.Meeting, meeting.ExtendVote{Item: ref.Item, Vote: ref.Vote, Until: from.Add(extra)})
 }
 
 // RepeatVote prepares a new vote that repeats an earlier vote, and returns the new vote's reference. If nonSecret is

@@ -29,7 +29,6 @@ func Templates() []Template {
 		meeting.TemplateElection,
 		meeting.TemplateChoiceAmongProposals,
 		meeting.TemplateStrawPoll,
-		meeting.TemplateWrittenOpinions,
 	}
 }
 
@@ -46,10 +45,6 @@ func (t Template) NeedsOptions() bool {
 
 // IsElection reports whether the template fills a number of seats.
 func (t Template) IsElection() bool { return t == meeting.TemplateElection }
-
-// IsWrittenOpinion reports whether the template collects written opinions before the meeting. Such a vote has a
-// deadline instead of a time limit and is never secret.
-func (t Template) IsWrittenOpinion() bool { return t == meeting.TemplateWrittenOpinions }
 
 // Threshold describes the majority that the template requires, independent of the number of voters.
 func (t Template) Threshold() poll.Phrase {
@@ -70,7 +65,7 @@ type VoteForm struct {
 	// Kind is one of Template.Kinds, or "" for the kind that the template presets.
 	Kind meeting.VoteKind
 	Mode poll.Mode
-	// IsManual selects a show of hands or paper ballots. A written opinion ignores it.
+	// IsManual selects a show of hands or paper ballots.
 	IsManual bool
 	// Options lists the candidates or proposals, if the template needs them.
 	Options []string
@@ -78,8 +73,6 @@ type VoteForm struct {
 	Seats int
 	// TimeLimitSeconds is the time limit; 0 means that the vote is closed manually.
 	TimeLimitSeconds int
-	// Deadline is the deadline of a written opinion.
-	Deadline time.Time
 	// Document and Page identify the document page that the vote is about. Document is "" if the vote is not about a
 	// document.
 	Document meeting.DocumentID
@@ -135,7 +128,6 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 		Mode:             p.Mode,
 		Seats:            p.MaxChoices,
 		TimeLimitSeconds: v.Plan.Seconds,
-		Deadline:         v.Plan.Until,
 		Kind:             v.Plan.Kind,
 		IsManual:         v.Plan.Manual,
 		Document:         about.Place.Document,
@@ -180,16 +172,8 @@ func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 		p.Poll.Rule.Seats = max(1, f.Seats)
 	}
 
-	if f.Template.IsWrittenOpinion() {
-		// A vote that collects written opinions ends at its deadline. It has no time limit in seconds, and it does not
-		// matter which voters are connected.
-		p.Seconds = 0
-		p.Until = f.Deadline
-	} else {
-		p.Poll.Mode = f.Mode
-		p.Manual = f.IsManual
-	}
-
+	p.Poll.Mode = f.Mode
+	p.Manual = f.IsManual
 	if p.Manual {
 		p.Seconds = 0
 	}
@@ -200,7 +184,7 @@ func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 	}
 
 	choices.applyToPlan(&p)
-	return p, !f.Template.IsWrittenOpinion() || f.Mode != poll.Secret
+	return p, true
 }
 
 func (f VoteForm) options() []poll.Option {

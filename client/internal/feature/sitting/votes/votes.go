@@ -15,7 +15,8 @@ import (
 )
 
 // ActiveBallots lists the votes in which the user may vote now, or needs to know why not. It also lists the votes for
-// which this device still has a pending ballot, and the manual counts whose announcement the user awaits.
+// which this device still has a pending ballot, and the manual counts whose announcement the user awaits. It omits votes in advance, which
+// include the questions of a consultation.
 func (svc *Service) ActiveBallots() []BallotView {
 	v := svc.device.SessionView()
 	known := svc.ballotRecords()
@@ -23,11 +24,15 @@ func (svc *Service) ActiveBallots() []BallotView {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		mc := newMeetingContext(v, id, svc.device.Now())
 		for _, item := range mc.State.Agenda {
-			if !mc.State.MaySeeItem(mc.Me, item) || mc.State.Purpose != meeting.ForMeeting { // a consultation has its own screen
+			if !mc.State.MaySeeItem(mc.Me, item) {
 				continue
 			}
 
 			for _, vote := range mc.State.Contents[item].Votes {
+				if vote.Plan.InAdvance {
+					continue
+				}
+
 				rec, isKnown := known[agenda.VoteRef{Meeting: id, Item: item, Vote: vote.ID}]
 				isAwaited := mc.awaitsManualResult(vote)
 				if vote.State != meeting.AcceptingBallots && !isAwaited && !isKnown && !mc.HasPendingBallot(item, vote.ID) {
@@ -99,12 +104,20 @@ func (c meetingContext) findVote(ref agenda.VoteRef) (meeting.Voting, bool) {
 	return v.WithCurrentRule(c.View.Roster, c.State.Body), ok
 }
 
-// closingTime returns the deadline of an open vote on the device's clock.
+// closingTime returns the deadline of an open vote of the sitting on the device's clock.
 func (c meetingContext) closingTime(v meeting.Voting) (timed bool, at time.Time) {
-	if v.State != meeting.AcceptingBallots || v.Deadline.IsZero() {
+	if v.State != meeting.AcceptingBallots || v.Deadline.IsZero() || v.Plan.InAdvance {
 		return false, at
 	}
 	return true, c.DeviceTime(v.Deadline)
+}
+
+// answerBy returns the deadline of an open vote in advance, or zero.
+func answerBy(v meeting.Voting) time.Time {
+	if v.State != meeting.AcceptingBallots || !v.Plan.InAdvance {
+		return time.Time{}
+	}
+	return v.Deadline
 }
 
 func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ballotRecord) BallotView {
@@ -129,8 +142,8 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 		ReminderCount:      v.Reminded,
 		CancelReason:       v.Reason,
 		BallotListCheck:    rec.PublishedListCheck,
-		IsWrittenOpinion:   v.Plan.InAdvance,
-		Deadline:           v.Deadline,
+		IsInAdvance:        v.Plan.InAdvance,
+		AnswerBy:           answerBy(v),
 	}
 
 	out.EarlierRounds = v.EarlierRounds
@@ -150,7 +163,7 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 
 	c.fillBallotState(item, v, rec, &out)
 
-	isInTime := !out.HasDeadline || c.Now.Before(v.Deadline) || v.Plan.WaitForOffline
+	isInTime := v.Deadline.IsZero() || c.Now.Before(v.Deadline) || v.Plan.WaitForOffline
 	lacksKey := p.Mode == poll.Secret && v.Key == "" // the opening is only applied optimistically
 	open := v.State == meeting.AcceptingBallots && isInTime && !lacksKey
 	why := c.State.WhyMayNotVote(c.Me, item, v)
@@ -289,7 +302,7 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 		NotVotedCount:        r.NotVoted,
 		AbsentCount:          r.Absent,
 		BallotListDigest:     digest,
-		IsWrittenOpinion:     v.Plan.InAdvance,
+		IsInAdvance:          v.Plan.InAdvance,
 		InvalidCount:         r.InvalidBallots,
 		IsManual:             v.IsManual(),
 		IsAmendment:          v.Plan.Kind == meeting.Amendment,

@@ -1,5 +1,5 @@
 // Package consultation is the secretary's editor of a request for written opinions (phiếu lấy ý kiến). [Screen] drafts
-// a request and submits it to a leader. [Offers] proposes finished ones for a meeting's agenda.
+// a request and submits it to a leader. [ItemPolls] starts one from an agenda item, and [Offers] proposes finished ones for an agenda.
 package consultation
 
 import (
@@ -23,6 +23,7 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/office/consultationscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
@@ -178,6 +179,7 @@ func (s *Screen) buildContent(draft consultations.Draft) fyne.CanvasObject {
 }
 
 func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, uploads []desk.Upload) (out []fyne.CanvasObject) {
+	out = consultationscreen.SubjectLink(s.env, v)
 	if v.ReturnReason != "" {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.returned_because", v.ReturnReason), "", nil))
 	}

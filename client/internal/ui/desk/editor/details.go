@@ -6,6 +6,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/desk/documents"
 	"phonghop/client/internal/ui/desk/meetingedit"
@@ -27,10 +28,11 @@ type detailsModel struct {
 	documentID meeting.DocumentID // if it is set, the fields after document are not
 	document   documents.Details
 
-	notices    documents.ItemNotices
-	presenters []device.PersonRow
-	audience   string
-	canEdit    bool
+	notices                documents.ItemNotices
+	presenters             []device.PersonRow
+	audience               string
+	polls                  []consultations.Row
+	canEdit, canCreatePoll bool
 }
 
 func (a *agendaView) loadDetails() detailsModel {
@@ -44,11 +46,13 @@ func (a *agendaView) loadDetails() detailsModel {
 	i.Documents = nil
 
 	return detailsModel{
-		item:       i,
-		notices:    a.documents.ItemNotices(i.ID),
-		presenters: a.Meeting.PresenterOrAudienceCandidates(false),
-		audience:   a.audienceText(i),
-		canEdit:    a.Meeting.View.CanEdit,
+		item:          i,
+		notices:       a.documents.ItemNotices(i.ID),
+		presenters:    a.Meeting.PresenterOrAudienceCandidates(false),
+		audience:      a.audienceText(i),
+		polls:         a.env.Consultations.OfItem(meeting.Subject{Meeting: a.Meeting.ID, Item: i.ID}),
+		canEdit:       a.Meeting.View.CanEdit,
+		canCreatePoll: a.Meeting.View.CanEdit && !a.Meeting.View.IsUnitDraft,
 	}
 }
 
@@ -74,7 +78,8 @@ func (a *agendaView) buildDetails(m detailsModel) []fyne.CanvasObject {
 		objects = append(objects, field)
 	}
 
-	return append(objects, widget.Column(4, a.votes.Object(), a.script.Object()))
+	polls := a.polls.Build(meeting.Subject{Meeting: a.Meeting.ID, Item: i.ID}, m.polls, m.canCreatePoll)
+	return append(objects, widget.Column(4, a.votes.Object(), widget.Column(4, polls...), a.script.Object()))
 }
 
 // detailsHeading returns a heading with a button for the menu of a row, which a finger cannot open in the table.

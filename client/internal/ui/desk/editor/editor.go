@@ -39,6 +39,7 @@ type Editor struct {
 	votes        *voteview.SecretaryPanel
 	script       *scriptview.Panel
 	offers       *consultation.Offers
+	polls        *consultation.ItemPolls
 	meetingForms *meetingform.Forms
 	detailsForms *meetingform.DetailsForms
 	documents    *documents.Section
@@ -66,6 +67,7 @@ func New(env shell.Env, id string, showTab func(pane.Tab)) *Editor {
 		votes:        voteview.NewSecretaryPanel(env),
 		script:       scriptview.NewPanel(env),
 		offers:       &consultation.Offers{Desk: consultations.Desk{Service: env.Consultations}},
+		polls:        &consultation.ItemPolls{Env: env, Lifecycle: host.Lifecycle},
 		meetingForms: meetingform.New(env, host),
 	}
 

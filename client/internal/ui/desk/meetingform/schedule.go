@@ -18,17 +18,16 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Notices is what the editor says about a deleted draft, conflicts, and advance votes that end too late.
+// Notices is what the editor says about a deleted draft and conflicts.
 type Notices struct {
 	deletion  desk.DraftDeletion
 	conflicts []desk.ScheduleConflict
-	lateVotes []desk.LateAdvanceVote
 }
 
 // Notices returns the current notices.
 func (d *DetailsForms) Notices() Notices {
 	v := d.meeting.View
-	return Notices{deletion: v.DraftDeletion, conflicts: v.Conflicts, lateVotes: v.LateAdvanceVotes}
+	return Notices{deletion: v.DraftDeletion, conflicts: v.Conflicts}
 }
 
 // BuildNotices returns the banners for the notices.
@@ -41,18 +40,7 @@ func (d *DetailsForms) BuildNotices(n Notices) []fyne.CanvasObject {
 		})}
 	}
 
-	banners := conflictBanners(n.conflicts)
-	for _, vote := range n.lateVotes[:min(len(n.lateVotes), maxConflictBanners)] {
-		deadline := vote.Deadline.Local()
-		banners = append(banners, widget.NewBanner(
-			widget.BannerNotice,
-			i18n.T("schedule.vote_late", vote.ItemNumber, datefmt.Time(deadline), datefmt.Date(deadline)),
-			"",
-			nil,
-		))
-	}
-
-	return banners
+	return conflictBanners(n.conflicts)
 }
 
 // Menu returns the actions that reschedule, cancel or delete the meeting. onChanged is called after one of the first two has

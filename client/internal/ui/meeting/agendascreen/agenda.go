@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/feature/sitting/requests"
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
@@ -38,6 +39,7 @@ type Page struct {
 	MeetingID string
 
 	view  agenda.MeetingView
+	polls []consultations.Row // of the selected item
 	tab   Tab
 	frame frameModel
 	// section is the content of the tab. On the agenda it is the debate of the selected item.
@@ -106,6 +108,7 @@ func (v *Page) isWiderThan(width float32) bool {
 type pageModel struct {
 	frame                 frameModel
 	view                  agenda.MeetingView // with rounded times and progress
+	polls                 []consultations.Row
 	chosenItem            meeting.ItemID
 	showsItem             bool
 	section, speakingNote any
@@ -148,6 +151,8 @@ func (v *Page) Model() any {
 
 	v.section = v.tabSection()
 	v.speakingNote = notescreen.SpeakingNoteSection(v.Env, v.MeetingID, v.SelectedItem().ID)
+	v.polls = v.Consultations.OfItem(meeting.Subject{Meeting: v.MeetingID, Item: v.SelectedItem().ID})
+
 	m := v.view
 	m.Now = time.Time{}
 
@@ -160,6 +165,7 @@ func (v *Page) Model() any {
 	return pageModel{
 		frame:        v.frame,
 		view:         m,
+		polls:        v.polls,
 		chosenItem:   v.chosenItem,
 		showsItem:    v.showsItem,
 		section:      v.section.Model,

@@ -15,8 +15,8 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/meeting/cover"
+	"phonghop/client/internal/ui/office/consultationscreen"
 	"phonghop/client/internal/ui/sitting/minutesscreen"
-	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -41,6 +41,9 @@ func (v *Page) buildItem() fyne.CanvasObject {
 
 	objects = append(objects, v.buildDocuments(i)...)
 	objects = append(objects, v.speakingNote.Draw()...)
+	for _, row := range v.polls {
+		objects = append(objects, consultationscreen.Card(v.Env, row))
+	}
 	for _, vote := range i.Votes {
 		objects = append(objects, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) }))
 	}
@@ -191,8 +194,7 @@ func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
 	}
 
 	if !v.ResultAnnounced && !v.Deadline.IsZero() {
-		end := v.Deadline.Local()
-		data.Subtitle = i18n.T("vote.ahead.until", datefmt.Time(end)+", "+i18n.FormatDate(end))
+		data.Subtitle = i18n.T("consultation.deadline", display.FormatDateTime(v.Deadline))
 	}
 
 	return widget.NewCard(data, onTap)

@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 func (v *page) send(cmd meeting.Command) { v.Shell.ShowCommandResult(v.Device.Submit(v.id, cmd)) }
@@ -28,7 +29,7 @@ func (v *page) confirm(titleKey, help, yesKey string, onYes func()) {
 	}, onYes)
 }
 
-// menu returns the actions with which secretaries and leaders run a consultation. While it is open, the next step is first.
+// menu returns the actions on a consultation. For those who run an open one, the next step is first.
 func (v *page) menu() (out []widget.MenuItem) {
 	c := v.view
 	add := func(condition bool, key string, icon icons.Name, action func()) {
@@ -56,6 +57,10 @@ func (v *page) menu() (out []widget.MenuItem) {
 		v.confirm("consultation.extend_ask", i18n.T("consultation.extend_help"), "consultation.extend", func() {
 			v.Shell.ShowCommandResult(v.Consultations.Extend(v.id, 1))
 		})
+	})
+
+	add(c.Stage == meeting.StageOpen, "consultation.blank_form", icons.Download, func() {
+		v.Shell.Download(protocol.GetBlankAnswerForm.At(v.id), "")
 	})
 
 	add(managesMembers(c), "consultation.cancel", icons.Trash2, func() {

@@ -177,8 +177,30 @@ func (v *page) stageChip() *widget.Chip {
 	return stageChip(v.view.Stage, v.view.IsLeader && v.view.Stage == meeting.StageSubmitted)
 }
 
+// SubjectLink returns a card that names the agenda item to which a consultation belongs, and leads to it. It returns nil if there
+// is none, or if the user cannot see that meeting yet.
+func SubjectLink(env shell.Env, c consultations.View) []fyne.CanvasObject {
+	if c.MeetingTitle == "" {
+		return nil
+	}
+
+	data := widget.CardData{
+		Badge:       widget.Badge{Icon: icons.List},
+		Title:       display.MeetingAndItem(c.MeetingTitle, c.ItemNumber),
+		Compact:     true,
+		ShowChevron: true,
+	}
+	if c.IsRestricted {
+		data.Subtitle = i18n.T("state.restricted")
+	}
+
+	open := func() { env.Shell.Go(route.Meeting{ID: c.Subject.Meeting, Item: c.Subject.Item}) }
+	return []fyne.CanvasObject{widget.NewCard(data, open)}
+}
+
 func (v *page) buildHeader() (out []fyne.CanvasObject) {
 	c := v.view
+	out = SubjectLink(v.Env, c)
 	switch {
 	case c.Stage == meeting.StageCancelled: // its deadline no longer applies
 	case c.Sent.At.IsZero():
@@ -214,7 +236,7 @@ func (v *page) buildSecretaryHelp() (out []fyne.CanvasObject) {
 	if c.IsSecretary && c.Stage == meeting.StageOpen {
 		out = append(out, secondaryText(i18n.T("consultation.letter_help")))
 	}
-	if c.IsSecretary && c.Stage == meeting.StageClosed && c.ReportedIn == "" {
+	if c.IsSecretary && c.Stage == meeting.StageClosed && c.ReportedIn == "" && !c.IsRestricted {
 		out = append(out, secondaryText(i18n.T("consultation.report_help")))
 	}
 	return out

@@ -40,7 +40,8 @@ func secondaryText(text string) fyne.CanvasObject {
 	return widget.NewText(text, widget.StyleSecondary.Colored(theme.SecondaryTextColor))
 }
 
-func buildCard(env shell.Env, r consultations.Row) fyne.CanvasObject {
+// Card shows a consultation in a list, and leads to it.
+func Card(env shell.Env, r consultations.Row) fyne.CanvasObject {
 	stage := meeting.ConsultationStage(r.Stage)
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.MessageSquareText}, Title: r.Title, ShowChevron: true}
 	if stage != meeting.StageOpen || !r.NeedsAction {
@@ -167,7 +168,7 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 	}
 
 	for _, r := range rows[:min(len(rows), maxRegisterRows)] {
-		objects = append(objects, buildCard(v.Env, r))
+		objects = append(objects, Card(v.Env, r))
 	}
 
 	switch {

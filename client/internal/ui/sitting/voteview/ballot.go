@@ -4,6 +4,7 @@ package voteview
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -36,13 +37,10 @@ const (
 // Ballot is the overlay shown above all screens while the user is asked to vote. It preserves the user's input: other
 // votes wait, and the screen below keeps its position. All methods must be called on the main goroutine.
 type Ballot struct {
-	actions    *votes.Service
-	draftStore pane.DraftStore
+	actions *votes.Service
 	// onViewDocument opens the document that the vote is about, after the ballot has been minimised.
 	onViewDocument func(ballot votes.BallotView)
-	saveFile       FileSaver
 
-	lifecycle *pane.Lifecycle
 	overlay   *overlay
 	view      votes.BallotView
 	isShown   bool // a vote is shown
@@ -56,14 +54,9 @@ type Ballot struct {
 	// statesOfDismissedVotes maps each vote that the user dismissed to its state when dismissed.
 	statesOfDismissedVotes map[agenda.VoteRef]meeting.VoteState
 	updates                voteOutcomeTracker
-	// reminderCountsOfSnoozedOpinions has an entry for each written opinion (a vote by correspondence) that the user
-	// postponed. The value is the number of reminders that had been sent at that time.
-	reminderCountsOfSnoozedOpinions map[agenda.VoteRef]int
-	drafts                          ballotDrafts
-	storedOpinionDraft              string // draft of the shown opinion as stored on the device
-	reminderCount                   int
-	voterList                       *nameList // voters in the shown result
-	opinionFormSaved                bool      // the user's opinion form was saved
+	drafts                 ballotDrafts
+	reminderCount          int
+	voterList              *nameList // voters in the shown result
 
 	lastDrawnModel any
 	timeLeftChip   *widget.Chip
@@ -77,15 +70,11 @@ type Ballot struct {
 // about.
 func NewBallot(env shell.Env, onViewDocument func(votes.BallotView)) *Ballot {
 	b := &Ballot{
-		actions:                         env.Votes,
-		draftStore:                      env.Drafts,
-		onViewDocument:                  onViewDocument,
-		saveFile:                        env.Shell.Files.Save,
-		statesOfDismissedVotes:          map[agenda.VoteRef]meeting.VoteState{},
-		reminderCountsOfSnoozedOpinions: map[agenda.VoteRef]int{},
-		drafts:                          ballotDrafts{},
-		lifecycle:                       pane.NewLifecycle(),
-		voterList:                       newNameList(8),
+		actions:                env.Votes,
+		onViewDocument:         onViewDocument,
+		statesOfDismissedVotes: map[agenda.VoteRef]meeting.VoteState{},
+		drafts:                 ballotDrafts{},
+		voterList:              newNameList(8),
 	}
 
 	b.overlay = newOverlay(env.Shell.Window.Canvas(), b.back)
@@ -131,7 +120,6 @@ func (b *Ballot) Close() {
 	b.lastDrawnModel = nil
 	b.statesOfDismissedVotes = map[agenda.VoteRef]meeting.VoteState{}
 	b.updates = voteOutcomeTracker{}
-	b.reminderCountsOfSnoozedOpinions = map[agenda.VoteRef]int{}
 	b.drafts = ballotDrafts{}
 	b.overlay.showBanner(nil)
 }
@@ -148,7 +136,7 @@ func (b *Ballot) minimize() {
 func (b *Ballot) isUnsent() bool {
 	s := b.view.BallotState
 	isPending := s == votes.BallotSending || s == votes.BallotWaitingForConnection
-	return b.isVoteOpen() && !b.view.IsWrittenOpinion && isPending
+	return b.isVoteOpen() && !b.view.IsInAdvance && isPending
 }
 
 // dismiss hides the vote until the vote's state changes. The notice of an unsent ballot stays as a banner.
@@ -167,7 +155,6 @@ func (b *Ballot) dismiss() {
 	b.remarkField = nil
 	b.lastErr = nil
 	b.minimized = false
-	b.opinionFormSaved = false
 	b.Refresh()
 }
 
@@ -224,7 +211,69 @@ func (b *Ballot) Refresh() {
 	}
 
 	b.updateCounters()
-	b.storeDraft()
+}
+
+// Open shows a vote at the user's request: an open vote in advance, or a result.
+func (b *Ballot) Open(vote agenda.VoteRef) {
+	v, ok := b.actions.Ballot(vote)
+	if !ok {
+		return
+	}
+	if b.IsModal() && b.canStillVote() && b.view.VoteRef != vote {
+		return // do not replace a ballot that is being filled in
+	}
+	if b.isShown {
+		b.keepDraftInMemory()
+	}
+
+	b.isShown = true
+	b.minimized = false
+	b.lastErr = nil
+	b.resumeDraft(v)
+	b.voterList = newNameList(8)
+
+	if !v.MayVote {
+		b.step = stepBallotSent
+	}
+
+	b.reminderCount = v.ReminderCount
+	b.setView(v)
+	b.Refresh()
+}
+
+// ballotsByPriority returns the votes that need the user's attention, with those of the user's sitting first.
+func (b *Ballot) ballotsByPriority() []votes.BallotView {
+	all := slices.Clone(b.actions.ActiveBallots())
+	slices.SortStableFunc(all, func(x, y votes.BallotView) int {
+		switch {
+		case x.UserInOtherSitting == y.UserInOtherSitting:
+			return 0
+		case y.UserInOtherSitting:
+			return -1
+		}
+		return 1
+	})
+
+	return all
+}
+
+// shouldShowOtherVote reports whether a live vote or a newer result should replace the result, receipt or vote in
+// advance that is shown.
+func (b *Ballot) shouldShowOtherVote() bool {
+	over := b.view.State == meeting.Announced || b.view.State.IsVoid()
+	if over && b.minimized && b.updates.hasUnseenUpdate() && b.updates.voteWithUnseenUpdate != b.view.VoteRef {
+		return true // there is a newer result
+	}
+
+	isReceipt := b.step == stepBallotSent && !b.isUnsent()
+	mayWait := b.view.IsInAdvance || (b.minimized && (b.view.UserInOtherSitting || !b.view.MayVote))
+	if !over && !mayWait && !isReceipt {
+		return false
+	}
+
+	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v votes.BallotView) bool {
+		return v.MayVote && !v.UserInOtherSitting && v.VoteRef != b.view.VoteRef
+	})
 }
 
 // isResultOutdated reports whether the sitting has just left the item of a result that was already shown, or has
@@ -240,13 +289,10 @@ func hasWrongBallotList(v votes.BallotView) bool {
 	return v.BallotListCheck == votes.BallotMissingFromList || v.BallotListCheck == votes.BallotListInvalid
 }
 
-// opensAsBanner reports whether a vote first appears as a banner, so that it covers nothing.
-func opensAsBanner(v votes.BallotView) bool { return v.IsWrittenOpinion || v.UserInOtherSitting }
-
 // waitsForEndOfSitting reports whether a vote stays hidden because the user attends another meeting. A live vote cannot
 // wait, so it still appears as a banner.
 func waitsForEndOfSitting(v votes.BallotView) bool {
-	return v.UserInOtherSitting && (v.IsWrittenOpinion || !v.MayVote)
+	return v.UserInOtherSitting && !v.MayVote
 }
 
 // showNextVote shows the first vote that needs the user's ballot or has an update for them.
@@ -260,12 +306,12 @@ func (b *Ballot) showNextVote() {
 		if state, over := b.statesOfDismissedVotes[v.VoteRef]; over && state == v.State && !v.MayVote {
 			continue
 		}
-		if b.isSnoozed(v) || waitsForEndOfSitting(v) {
+		if waitsForEndOfSitting(v) {
 			continue
 		}
 
 		b.isShown = true
-		b.minimized = opensAsBanner(v)
+		b.minimized = v.UserInOtherSitting
 		b.reminderCount = v.ReminderCount
 		b.resumeDraft(v)
 		b.setView(v)
@@ -276,8 +322,7 @@ func (b *Ballot) showNextVote() {
 	if v, ok := b.actions.Ballot(b.updates.voteWithUnseenUpdate); ok && b.updates.hasUnseenUpdate() && !v.UserInOtherSitting {
 		b.isShown = true
 		b.step = stepBallotSent
-		b.minimized = true
-		b.storedOpinionDraft = "" // show the result as a banner, so that it does not interrupt
+		b.minimized = true // show the result as a banner, so that it does not interrupt
 		b.seen = ballotsheet.NewSeen(len(v.Choices))
 		b.setView(v)
 	}
@@ -293,7 +338,7 @@ func (b *Ballot) setView(v votes.BallotView) {
 		b.step = stepBallotSent
 	}
 
-	if v.UserRunsSitting && !v.IsWrittenOpinion && before.VoteRef == v.VoteRef && v.BallotState == votes.BallotCounted &&
+	if v.UserRunsSitting && !v.IsInAdvance && before.VoteRef == v.VoteRef && v.BallotState == votes.BallotCounted &&
 		before.BallotState != v.BallotState {
 		b.minimized = true // the receipt must not cover the console
 	}
@@ -304,7 +349,7 @@ func (b *Ballot) setView(v votes.BallotView) {
 
 	if v.ReminderCount > b.reminderCount && v.MayVote {
 		b.reminderCount = v.ReminderCount
-		b.minimized = b.minimized && opensAsBanner(v)
+		b.minimized = b.minimized && v.UserInOtherSitting
 	}
 
 	b.reminderCount = v.ReminderCount
@@ -312,10 +357,10 @@ func (b *Ballot) setView(v votes.BallotView) {
 
 // ballotModel is everything that the ballot shows, except the time and turnout, which are updated in place.
 type ballotModel struct {
-	view                        votes.BallotView
-	step                        ballotStep
-	errorCode                   string
-	minimized, opinionFormSaved bool
+	view      votes.BallotView
+	step      ballotStep
+	errorCode string
+	minimized bool
 	// The ballot is not on a Stack, so it follows the display itself. A banner has one of four layouts, by the width of the window.
 	settings pane.DisplaySettings
 	isNarrow [3]bool
@@ -333,12 +378,11 @@ func (b *Ballot) model() ballotModel {
 	}
 
 	m := ballotModel{
-		view:             v,
-		step:             b.step,
-		errorCode:        device.ErrorCode(b.lastErr),
-		minimized:        b.minimized,
-		opinionFormSaved: b.opinionFormSaved,
-		settings:         pane.CurrentDisplaySettings(),
+		view:      v,
+		step:      b.step,
+		errorCode: device.ErrorCode(b.lastErr),
+		minimized: b.minimized,
+		settings:  pane.CurrentDisplaySettings(),
 	}
 	if b.minimized { // a page adapts to the window by itself
 		m.isNarrow = [3]bool{b.isNarrowerThan(240), b.isNarrowerThan(420), b.isNarrowerThan(600)}
@@ -380,16 +424,8 @@ func (b *Ballot) castBallot() {
 		ballot.Remark = strings.TrimSpace(b.remarkField.Text())
 	}
 
-	wrong := ""
-	switch {
-	case b.isRequiredRemarkMissing():
-		wrong = i18n.T("vote.ahead.words_needed")
-	case utf8.RuneCountInString(ballot.Remark) > poll.MaxRemarkLen:
-		wrong = i18n.T("vote.remark_long", poll.MaxRemarkLen, utf8.RuneCountInString(ballot.Remark))
-	}
-
-	if wrong != "" {
-		b.remarkField.SetError(wrong)
+	if length := utf8.RuneCountInString(ballot.Remark); length > poll.MaxRemarkLen {
+		b.remarkField.SetError(i18n.T("vote.remark_long", poll.MaxRemarkLen, length))
 		b.overlay.cover.sheet.Reveal(b.remarkField)
 		return
 	}
@@ -398,7 +434,6 @@ func (b *Ballot) castBallot() {
 	if b.lastErr == nil {
 		b.step = stepBallotSent
 		delete(b.drafts, b.view.VoteRef)
-		b.storeDraft()
 	}
 
 	b.Refresh()
@@ -409,7 +444,7 @@ func (b *Ballot) changeBallot() {
 	b.step = stepChoosing
 	b.selection = nil
 	b.remarkField = nil
-	if own := b.view.OwnBallot; b.view.IsWrittenOpinion && own != nil && own.Remark != "" {
+	if own := b.view.OwnBallot; own != nil && own.Remark != "" {
 		b.createRemarkField(own.Remark)
 	}
 	b.Refresh()

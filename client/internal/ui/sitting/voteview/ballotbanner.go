@@ -23,15 +23,12 @@ func (b *Ballot) buildMinimizedBanner() fyne.CanvasObject {
 	text, label := b.bannerLabel(text)
 
 	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonTinted, open)}
-	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
+	if v.HasDeadline && b.isVoteOpen() {
 		b.timeLeftChip = followTimeLeft(newTimeLeftChip(), v.ClosesAt)
 		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
 	}
 
-	if v.MayVote && v.IsWrittenOpinion {
-		buttons = append(buttons, widget.NewButton(i18n.T("vote.ahead.later"), widget.ButtonPlain, b.snooze))
-	}
-	if !v.MayVote && !b.isUnsent() {
+	if v.IsInAdvance || (!v.MayVote && !b.isUnsent()) {
 		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, b.dismiss))
 	}
 
@@ -77,13 +74,10 @@ func (b *Ballot) bannerContent() (text, action string, icon icons.Name, color fy
 		if v.UserRunsSitting {
 			text = i18n.T("vote.unsent_notice_chair")
 		}
-	case v.MayVote && v.IsWrittenOpinion:
-		text = i18n.T("vote.ahead.asked") + ": " + v.Question
-		action = i18n.T("vote.ahead.answer")
 	case v.MayVote:
 		text = i18n.T("vote.pending_banner") + ": " + v.Question
 		action = i18n.T("vote.return")
-	case v.BallotState == votes.BallotCounted && !v.IsWrittenOpinion:
+	case v.BallotState == votes.BallotCounted:
 		// Most questions start with "Approve", so "Recorded: <question>" would read as the choice or the result.
 		text = i18n.T("vote.counted")
 		action = i18n.T("common.open")
@@ -121,7 +115,7 @@ func (b *Ballot) bannerLabel(text string) (string, fyne.CanvasObject) {
 	if (b.isNarrowerThan(420) && !isCurrentResult) || b.isNarrowerThan(240) {
 		limit = 60
 	}
-	if b.isNarrowerThan(240) && v.MayVote && !v.IsWrittenOpinion {
+	if b.isNarrowerThan(240) && v.MayVote {
 		text = i18n.T("vote.pending_banner")
 	}
 	if r := []rune(text); len(r) > limit {

@@ -3,6 +3,7 @@ package voteview
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -80,7 +81,7 @@ func (b *Ballot) newPage(step string) ballotsheet.Page {
 		Context:  display.MeetingAndItem("", v.Item.Number),
 		Question: v.Question,
 	}
-	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
+	if v.HasDeadline && b.isVoteOpen() {
 		b.timeLeftChip = followTimeLeft(newTimeLeftChip(), v.ClosesAt)
 		p.Clock = b.timeLeftChip
 	}
@@ -101,8 +102,6 @@ func (b *Ballot) title() string {
 		return i18n.T("vote.result")
 	case v.Mode == poll.Secret:
 		return i18n.T("vote.mode.secret")
-	case v.IsWrittenOpinion:
-		return i18n.T("vote.ahead.answer")
 	}
 
 	return i18n.T("vote.title")
@@ -128,6 +127,11 @@ func (b *Ballot) newVotingPage(step string) ballotsheet.Page {
 	p := b.newPage(step)
 	p.LinkLabel, p.OnLink = b.documentLink()
 	p.LinkIcon = icons.FileText
+	if p.OnLink == nil && v.IsInAdvance { // the user has opened it, and need not answer now
+		p.LinkLabel = i18n.T("common.close")
+		p.LinkIcon = icons.X
+		p.OnLink = b.dismiss
+	}
 
 	// These follow the question, so that it does not move when one appears.
 	var chips []fyne.CanvasObject
@@ -144,8 +148,20 @@ func (b *Ballot) newVotingPage(step string) ballotsheet.Page {
 		p.Below = append(p.Below, widget.NewWrappingRow(8, chips...))
 	}
 
-	p.Below = append(p.Below, buildOpinionDeadlineText(v.IsWrittenOpinion, v.Deadline)...)
+	p.Below = append(p.Below, buildAnswerBy(v.AnswerBy)...)
 	return p
+}
+
+func answerByText(deadline time.Time) string {
+	return i18n.T("consultation.deadline", display.FormatDateTime(deadline))
+}
+
+// buildAnswerBy shows the deadline of a vote in advance. It returns nil for the zero time.
+func buildAnswerBy(deadline time.Time) []fyne.CanvasObject {
+	if deadline.IsZero() {
+		return nil
+	}
+	return []fyne.CanvasObject{widget.NewText(answerByText(deadline), widget.StyleStrong)}
 }
 
 // documentLink returns the label and the action that lead to the vote's document, or "" if there is none.
@@ -389,7 +405,7 @@ func (b *Ballot) buildConfirmationPage() ballotsheet.Page {
 		if b.remarkField == nil {
 			b.createRemarkField("")
 		}
-		b.remarkField.SetLabel(b.remarkLabel()) // the text is kept when another answer is chosen
+		b.remarkField.SetLabel(i18n.T("vote.remark")) // the language may have changed
 		p.Body = widget.Column(theme.Gap, p.Body, b.remarkField)
 	}
 
@@ -422,9 +438,6 @@ func (b *Ballot) statusPage() ballotsheet.Page {
 		return b.messagePage(icons.CloudOff, theme.NoticeColor, i18n.T("vote.waiting"), help)
 	case votes.BallotCounted:
 		title := i18n.T("vote.counted")
-		if v.IsWrittenOpinion {
-			return b.messagePage(icons.Check, theme.PositiveColor, i18n.T("vote.ahead.answered"), "")
-		}
 		help := ""
 		if !v.CountedAt.IsZero() {
 			help = i18n.T("vote.counted_at", datefmt.Time(v.CountedAt.Local()))
@@ -464,7 +477,7 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 	if v.OwnBallot != nil && v.BallotState != votes.BallotOnOtherDevice && v.Mode != poll.Secret && !b.isUnsent() {
 		choice := strings.Join(b.selectionLines(v.OwnBallot.Marks), "; ")
 		objects = append(objects, widget.NewText(i18n.T("vote.yours", choice), widget.StyleStrong.Centered()))
-		if v.IsWrittenOpinion && v.OwnBallot.Remark != "" {
+		if v.OwnBallot.Remark != "" {
 			objects = append(objects, widget.NewText(v.OwnBallot.Remark, widget.StyleBody.Centered()))
 		}
 	}
@@ -478,18 +491,12 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		objects = append(objects, b.turnoutText)
 	}
 
-	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
-
 	p := b.newPage("status/" + title)
 	p.Symbol = widget.NewRoundIcon(icon, color, backgroundColors[color])
 	p.Body = widget.Column(8, objects...)
 
 	if v.MayChangeBallot {
-		label := i18n.T("vote.change")
-		if v.IsWrittenOpinion {
-			label = i18n.T("consultation.change_answer")
-		}
-		p.Buttons = append(p.Buttons, widget.NewButton(label, widget.ButtonTinted, b.changeBallot))
+		p.Buttons = append(p.Buttons, widget.NewButton(i18n.T("vote.change"), widget.ButtonTinted, b.changeBallot))
 	}
 
 	p.Buttons = append(p.Buttons, widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss))
@@ -505,8 +512,7 @@ func (b *Ballot) resultPage() ballotsheet.Page {
 	}
 
 	objects = append(objects, buildResult(*v.Result, false, false)...)
-	objects = append(objects, buildBallotListByVoter(b.voterList, *v.Result, nil)...)
-	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
+	objects = append(objects, buildBallotListByVoter(b.voterList, *v.Result)...)
 	switch v.BallotListCheck {
 	case votes.BallotFoundInList:
 		objects = append(objects, widget.Row(

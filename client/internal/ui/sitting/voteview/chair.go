@@ -22,6 +22,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
 )
 
 // voteTimeExtension is the time that one tap adds to a vote.
@@ -33,8 +34,7 @@ type ChairPanel struct {
 	commands                     device.Submitter
 	draftStore                   pane.DraftStore
 	meetingID                    string
-	saveFile                     FileSaver
-	lifecycle                    *pane.Lifecycle
+	host                         *pane.Host // downloads the records of votes
 	stack                        *pane.Stack
 	view                         votes.VoteListView
 	lastErr                      error
@@ -56,9 +56,8 @@ func NewChairPanel(env shell.Env, meetingID string) *ChairPanel {
 		commands:     env.Device,
 		draftStore:   env.Drafts,
 		meetingID:    meetingID,
-		saveFile:     env.Shell.Files.Save,
+		host:         env.Shell.NewHost(),
 		stack:        env.Shell.Host.Stack,
-		lifecycle:    pane.NewLifecycle(),
 		voterList:    newNameList(8),
 		eligibleList: newNameList(4),
 		notVotedList: newNameList(4),
@@ -66,7 +65,7 @@ func NewChairPanel(env shell.Env, meetingID string) *ChairPanel {
 }
 
 // Close releases the panel and ignores later server replies.
-func (c *ChairPanel) Close() { c.lifecycle.End() }
+func (c *ChairPanel) Close() { c.host.Lifecycle.End() }
 
 // Refresh loads the votes for the panel's pages and for Status.
 func (c *ChairPanel) Refresh() {
@@ -132,13 +131,13 @@ func voteSummary(vote votes.VoteRow) string {
 	case vote.Obstacle != "":
 		parts = append(parts, obstacleText(vote))
 	case vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed:
-		if n, known := countConnectedVoters(vote); known && !vote.IsWrittenOpinion {
+		if n, known := countConnectedVoters(vote); known {
 			parts = append(parts, i18n.T("vote.chair.ready", n, len(vote.Electors)))
 		}
 	case vote.State == meeting.AcceptingBallots:
 		parts = append(parts, i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount))
-		if vote.IsWrittenOpinion && !vote.Deadline.IsZero() {
-			parts = append(parts, i18n.T("vote.ahead.until", formatDeadline(vote.Deadline)))
+		if !vote.AnswerBy.IsZero() {
+			parts = append(parts, answerByText(vote.AnswerBy))
 		}
 	case vote.State.IsVoid():
 		parts = append(parts, vote.Reason)
@@ -149,17 +148,9 @@ func voteSummary(vote votes.VoteRow) string {
 	return strings.Join(parts, " · ")
 }
 
-// liveDeadline returns when a vote in the room closes, or zero. A written opinion shows its date instead.
-func liveDeadline(vote votes.VoteRow) (at time.Time) {
-	if vote.HasDeadline && !vote.IsWrittenOpinion {
-		at = vote.ClosesAt
-	}
-	return at
-}
-
 // cardChips returns the chips of a vote in a list. timeLeft belongs to the list, in which only one vote can count down.
 func cardChips(vote votes.VoteRow, timeLeft *widget.Chip) []*widget.Chip {
-	if liveDeadline(vote).IsZero() {
+	if vote.ClosesAt.IsZero() {
 		return buildVoteStatusChips(vote)
 	}
 	return append(buildVoteStatusChips(vote), timeLeft)
@@ -221,7 +212,7 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 			return nil, false
 		}
 
-		followTimeLeft(c.timeLeftChip, liveDeadline(r))
+		followTimeLeft(c.timeLeftChip, r.ClosesAt)
 		m = votePageModel{
 			vote:       r,
 			isOffline:  list.Status.ConnState.IsDisconnected(),
@@ -260,7 +251,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 	if isOffline { // the page covers the banner of the screen below it
 		chips = append(chips, widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline))
 	}
-	if !liveDeadline(vote).IsZero() {
+	if !vote.ClosesAt.IsZero() {
 		chips = append(chips, c.timeLeftChip)
 	}
 	if vote.CorrectionCount > 0 {
@@ -275,10 +266,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 	}
 
 	objects = append(objects, matterSection(vote)...)
-	objects = append(objects, buildOpinionDeadlineText(vote.IsWrittenOpinion, vote.Deadline)...)
-	if vote.DeadlineUncertain {
-		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
-	}
+	objects = append(objects, buildAnswerBy(vote.AnswerBy)...)
 
 	state := c.buildSectionForVoteState(vote)
 	people := c.buildPeople(vote)
@@ -334,14 +322,14 @@ func (c *ChairPanel) buildPeople(vote votes.VoteRow) []fyne.CanvasObject {
 		return nil
 	}
 
-	return buildBallotListByVoter(c.voterList, *vote.Result, c.newOpinionFormDownloader(vote))
+	return buildBallotListByVoter(c.voterList, *vote.Result)
 }
 
 // buildSectionForVoteState shows an obstacle, the turnout or the result, depending on the vote's state.
 func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasObject {
 	switch vote.State {
 	case meeting.Prepared, meeting.QuestionDisplayed:
-		if vote.IsWrittenOpinion || vote.CannotPassReason.Empty() {
+		if vote.CannotPassReason.Empty() {
 			return nil
 		}
 		return []fyne.CanvasObject{
@@ -460,11 +448,7 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 }
 
 func (c *ChairPanel) extendVote(vote votes.VoteRow) {
-	by := voteTimeExtension
-	if vote.IsWrittenOpinion {
-		by = opinionDeadlineExtension
-	}
-	c.showCommandResult(c.actions.ExtendVote(vote.VoteRef, by))
+	c.showCommandResult(c.actions.ExtendVote(vote.VoteRef, voteTimeExtension))
 }
 
 // nextStepButton returns the large button for the vote's next step, or nil. The button is reused, because a new button
@@ -492,11 +476,9 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 		})
 	case isTallyNext(vote):
 		return step("vote.figures.enter", icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
-	case vote.CanOpen && vote.IsWrittenOpinion:
-		return step("vote.ahead.send", icons.Send, func() { c.afterBodyWarning(vote, c.openVote) })
 	case vote.CanOpen:
 		return step("vote.chair.open", icons.Play, func() { c.confirmOpenVote(vote) })
-	case vote.CanClose && !vote.IsWrittenOpinion:
+	case vote.CanClose:
 		return step("vote.chair.close", icons.Check, func() { c.confirmCloseVote(vote) })
 	case vote.CanAnnounce && vote.Result != nil:
 		return step("vote.chair.announce", icons.Tv, func() {
@@ -564,9 +546,7 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	add(vote.CanRemind, "vote.chair.remind", widget.ButtonTinted, icons.Bell, func() {
 		c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.RemindVoters{Item: vote.Item, Vote: vote.Vote}))
 	})
-	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.ButtonTinted, icons.Check, func() { c.confirmCloseVote(vote) })
-	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
-	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
+	add(vote.CanExtend, "vote.chair.extend", widget.ButtonTinted, icons.Clock, func() { c.extendVote(vote) })
 	add(vote.CanEnterTally && !isTallyNext(vote), "vote.figures.enter", widget.ButtonTinted, icons.Pencil, func() {
 		c.OpenTallyForm(vote.VoteRef)
 	})
@@ -582,7 +562,9 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 		func() { c.repeatVote(vote.VoteRef, true) },
 	)
 
-	c.addDownloadButtons(vote, add)
+	add(vote.Result != nil, "vote.chair.paper", widget.ButtonTinted, icons.Download, func() { c.saveRecord(vote, "pdf") })
+	add(vote.Result != nil, "vote.chair.word", widget.ButtonTinted, icons.Download, func() { c.saveRecord(vote, "docx") })
+	add(vote.Result != nil, "vote.chair.table", widget.ButtonTinted, icons.Download, func() { c.saveRecord(vote, "csv") })
 	add(vote.CanAnnul, "vote.chair.annul", widget.ButtonDestructive, icons.X, func() { c.openAnnulForm(vote) })
 	add(vote.CanCancel, "vote.chair.cancel", widget.ButtonDestructive, icons.X, func() { c.openCancelForm(vote) })
 
@@ -593,4 +575,15 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	}
 
 	return buttons
+}
+
+// saveRecord downloads the record of a vote, and lets the user save it.
+func (c *ChairPanel) saveRecord(vote votes.VoteRow, format string) {
+	c.host.Download(protocol.GetVoteRecord.At(vote.Args()...).Query("format", format), "", func(err error) {
+		c.showCommandResult(err)
+		if err == nil {
+			c.successMessageTranslationKey = "vote.chair.saved"
+		}
+		c.stack.Refresh()
+	})
 }

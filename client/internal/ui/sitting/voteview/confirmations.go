@@ -40,17 +40,13 @@ func openVoteConfirmation(vote votes.VoteRow) (q widget.Confirmation, isNeeded b
 
 func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 	help := ""
-	key := "vote.chair.close"
-	if vote.IsWrittenOpinion {
-		key = "vote.ahead.close"
-	}
 	if n := len(vote.NotYetVoted); n > 0 {
 		help = i18n.T("vote.chair.close_help", n)
 	}
 
 	var disconnected, others []string
 	for _, v := range vote.NotYetVoted {
-		if v.ConnectionKnown && !v.Connected && !vote.IsWrittenOpinion {
+		if v.ConnectionKnown && !v.Connected {
 			disconnected = append(disconnected, disconnectedName(v))
 		} else {
 			others = append(others, v.Name)
@@ -66,9 +62,9 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 	}
 
 	return widget.Confirmation{
-		Title:    i18n.T(key) + "?",
+		Title:    i18n.T("vote.chair.close") + "?",
 		HelpText: help,
-		YesLabel: i18n.T(key),
+		YesLabel: i18n.T("vote.chair.close"),
 		NoLabel:  i18n.T("common.cancel"),
 	}
 }

@@ -106,7 +106,7 @@ func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 			canRemove:  r.CanRemove,
 			lacksDraft: d.lacksDraft(r),
 		})
-		followTimeLeft(d.timeLeftChip, liveDeadline(r))
+		followTimeLeft(d.timeLeftChip, r.ClosesAt)
 	}
 
 	return d.component.RebuildIfChanged(m, func() fyne.CanvasObject { return d.build(m, rows) })

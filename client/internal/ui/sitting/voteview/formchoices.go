@@ -95,11 +95,9 @@ func (v *voteForm) showAllSettings() {
 // conductSettings returns the fields that say on which document, by whom and how the ballots are cast.
 func (v *voteForm) conductSettings() []fyne.CanvasObject {
 	out := v.documentSection()
-	switch {
-	case v.form.Template.IsWrittenOpinion(): // the settings below are for votes in a sitting
-	case v.form.IsManual:
+	if v.form.IsManual {
 		out = append(out, widget.NewText(i18n.T("vote.method.manual_help"), widget.StyleSecondary))
-	default:
+	} else {
 		out = append(out, v.disclosureSection(), v.timeLimitSection())
 	}
 
@@ -226,7 +224,7 @@ type onOffSetting struct {
 }
 
 func (v *voteForm) allOnOffSettings() []onOffSetting {
-	if v.form.IsManual && !v.form.Template.IsWrittenOpinion() {
+	if v.form.IsManual {
 		return nil
 	}
 
@@ -237,7 +235,7 @@ func (v *voteForm) allOnOffSettings() []onOffSetting {
 		{"vote.desk.remarks", &c.AllowRemarks, open},
 		{"vote.desk.late", &c.AllowLateVoters, true},
 		{"vote.desk.auto_close", &c.AutoClose, true},
-		{"vote.desk.hold", &c.WaitForDisconnected, !v.form.Template.IsWrittenOpinion() && v.form.TimeLimitSeconds > 0},
+		{"vote.desk.hold", &c.WaitForDisconnected, v.form.TimeLimitSeconds > 0},
 	}
 }
 

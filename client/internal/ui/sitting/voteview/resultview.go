@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/client/internal/ui/kit/chart"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/poll"
@@ -83,7 +84,7 @@ func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.Canv
 
 	if result.NotVotedCount > 0 {
 		silent := i18n.T("vote.silent")
-		if result.IsWrittenOpinion {
+		if result.IsInAdvance {
 			silent = i18n.T("vote.ahead.silent")
 		} else if result.IsManual {
 			silent = i18n.T("vote.silent_manual")
@@ -266,4 +267,44 @@ func manualMethodLabel(mode poll.Mode) string {
 		return i18n.T("vote.method.paper")
 	}
 	return i18n.T("vote.method.hands")
+}
+
+// buildBallotListByVoter lists the ballots of a non-secret vote by voter name.
+func buildBallotListByVoter(list *nameList, result votes.VoteResult) []fyne.CanvasObject {
+	if len(result.NamedBallots) == 0 {
+		return nil
+	}
+
+	rows := make([]nameRow, len(result.NamedBallots))
+	for i, v := range result.NamedBallots {
+		rows[i] = nameRow{
+			ID:      string(v.ID),
+			Name:    v.Name,
+			Cells:   []table.Cell{{Text: i18n.Join("\n", choiceText(v), v.Remark)}},
+			Objects: func() []fyne.CanvasObject { return buildVoterBallotRow(v) },
+		}
+	}
+
+	return []fyne.CanvasObject{
+		widget.Divider(),
+		widget.NewText(i18n.T("vote.names"), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
+		list.TableOrList(rows, table.Column{Title: i18n.T("vote.column_choice"), Width: 170, Stretch: 2, Wraps: true}),
+	}
+}
+
+func choiceText(v votes.VoterWithChoice) string {
+	parts := make([]string, len(v.Choice))
+	for i, p := range v.Choice {
+		parts[i] = translatePhrase(p)
+	}
+	return strings.Join(parts, "; ")
+}
+
+func buildVoterBallotRow(v votes.VoterWithChoice) []fyne.CanvasObject {
+	choice := widget.NewText(choiceText(v), widget.StyleStrong)
+	lines := []fyne.CanvasObject{widget.Row(12, 0, widget.NewText(v.Name, widget.StyleBody), choice)}
+	if v.Remark != "" {
+		lines = append(lines, widget.WithPadding(16, 0, widget.NewText(v.Remark, widget.StyleSecondary)))
+	}
+	return lines
 }

@@ -18,10 +18,7 @@ import (
 
 // buildVoterConnectionList lists the voters and their devices. A secretary's tap changes the roll call.
 func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasObject {
-	if vote.IsWrittenOpinion {
-		return buildOpinionRecipientList(c.eligibleList, vote)
-	}
-	if len(vote.Electors) == 0 { // as in a draft, which no member can see
+	if len(vote.Electors) == 0 || vote.IsInAdvance { // a draft has none, because no member can see it
 		return nil
 	}
 

@@ -58,13 +58,13 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 	case vote.State.IsVoid():
 		s.Text = i18n.Join(": ", i18n.T("vote.state."+string(vote.State)), vote.Question)
 	case vote.State == meeting.AcceptingBallots:
-		if !vote.IsWrittenOpinion {
+		if !vote.IsInAdvance {
 			s.Turnout = float32(vote.VotedCount) / float32(max(vote.VoterCount, 1))
 		}
 
 		s.Text = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount)
-		s.ClosesAt = liveDeadline(vote)
-		if len(vote.NotYetVoted) == 0 && vote.VotedCount > 0 && vote.VotedCount < vote.VoterCount && !vote.IsWrittenOpinion {
+		s.ClosesAt = vote.ClosesAt
+		if len(vote.NotYetVoted) == 0 && vote.VotedCount > 0 && vote.VotedCount < vote.VoterCount {
 			s.Text = i18n.JoinWithDots(s.Text, i18n.T("vote.chair.rest_absent", vote.VoterCount-vote.VotedCount))
 		}
 		if vote.LoadingCount > 0 {

@@ -2,6 +2,7 @@ package voteview
 
 import (
 	"encoding/json"
+	"slices"
 
 	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/client/internal/ui/kit/input"
@@ -27,7 +28,7 @@ func (d *SecretaryPanel) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out v
 	var stored voteDraft
 	if json.Unmarshal([]byte(d.chairPanel.draftStore.LoadDraft(d.draftStorageKey(vote))), &stored) == nil &&
 		(vote == "" || string(stored.Before) == string(before)) {
-		if stored.Form.Settings != nil {
+		if stored.Form.Settings != nil && slices.Contains(votes.Templates(), stored.Form.Template) {
 			stored.Before = before
 			return stored
 		}

@@ -62,7 +62,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	}
 
 	v.isKindChosen = f.Kind != "" && (vote != "" || f.Kind != d.kindOfItem())
-	v.showAdvanced = f.Template.NeedsOptions() || f.Template.IsWrittenOpinion() // their own fields must be filled in
+	v.showAdvanced = f.Template.NeedsOptions() // their own fields must be filled in
 	if f.Kind == "" {
 		v.proposeKind()
 	}
@@ -151,13 +151,7 @@ func (v *voteForm) rebuild() {
 
 // buildBody returns the two choices that every vote needs, followed by the other settings or their summary.
 func (v *voteForm) buildBody() fyne.CanvasObject {
-	var objects []fyne.CanvasObject
-	if v.form.Template.IsWrittenOpinion() {
-		objects = append(objects, v.deadlineSection())
-	} else {
-		objects = append(objects, pane.EqualColumnsOrStack(24, 300, v.modeSection(), v.methodSection()))
-	}
-
+	objects := []fyne.CanvasObject{pane.EqualColumnsOrStack(24, 300, v.modeSection(), v.methodSection())}
 	if doubt := v.secretaryPanel.view.BodyDoubt; doubt != "" && v.form.EffectiveKind() != meeting.Procedural {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, display.BodyDoubt(doubt), "", nil))
 	}

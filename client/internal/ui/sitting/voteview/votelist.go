@@ -35,7 +35,7 @@ func (c *ChairPanel) OpenAllVotes() {
 			if canStartVote(r) || r.State == meeting.AcceptingBallots {
 				c.actions.RefreshVoteStatus(r.VoteRef)
 			}
-			followTimeLeft(timeLeft, liveDeadline(r))
+			followTimeLeft(timeLeft, r.ClosesAt)
 		}
 		return model, true
 	}
@@ -52,9 +52,6 @@ func (c *ChairPanel) OpenAllVotes() {
 
 // canStartVote reports whether this user can now show the question of a live vote or open the vote.
 func canStartVote(vote votes.VoteRow) bool {
-	if vote.IsWrittenOpinion {
-		return false
-	}
 	return vote.CanShowQuestion || vote.CanOpen || isTallyNext(vote)
 }
 
