@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"time"
 
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"

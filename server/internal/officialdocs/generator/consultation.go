@@ -319,7 +319,7 @@ func (s MeetingData) BlankAnswerForm(w io.Writer) error {
 	if c.Questions[0].Plan.CountsSilenceAsConsent() {
 		d.Text(s.translate("vote.silence.warning") + ".")
 	}
-	d.Text("__Với mỗi nội dung, đánh dấu X vào một ô.__")
+	d.Text("__Với mỗi nội dung, đánh dấu X vào một ô. Ý kiến chỉ được tính khi đã gửi qua hệ thống phòng họp không giấy.__")
 
 	for n, v := range c.Questions {
 		first, rest, _ := strings.Cut(v.Plan.Question, "\n")
