@@ -37,20 +37,16 @@ func countPendingOpinions(d *testDevice, meetingID string) int {
 	return -1
 }
 
-func TestWrittenOpinions(t *testing.T) {
+func TestVoteInAdvance(t *testing.T) {
 	deadline := time.Now().Add(72 * time.Hour).Truncate(time.Minute)
-	h := newVoteFixture(t, votes.VoteForm{
-		Question: "Cho ý kiến dự thảo?",
-		Template: meeting.TemplateWrittenOpinions,
-		Mode:     poll.NamesShownAfterResult,
-		Deadline: deadline,
-	})
-	if f, ok := h.secretary.Votes.VoteForm(h.voteRef); !ok || !f.Deadline.Equal(deadline) || !f.Template.IsWrittenOpinion() {
-		t.Errorf("the form is %+v", f)
-	}
+	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
+	h.voteRef.Vote = "advance"
 
-	r := h.currentVoteRow()
-	if r.CanShowQuestion || !r.CanOpen || !r.IsWrittenOpinion || !r.Deadline.Equal(deadline) || r.Electors[0].Absent {
+	plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
+	plan.Question = "Cho ý kiến dự thảo?"
+	plan.Until = deadline
+	h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, meeting.PrepareVote{Item: h.item, Vote: h.voteRef.Vote, Plan: plan}))
+	if r := h.currentVoteRow(); r.CanShowQuestion || r.CanOpen || r.CanEdit || !r.CanRemove {
 		t.Errorf("prepared: %+v", r)
 	}
 	if _, ok := findVoteInAgenda(h.member, h.voteRef); ok {
@@ -64,11 +60,6 @@ func TestWrittenOpinions(t *testing.T) {
 	})
 	h.member.waitFor("the meetings tell", func() bool { return countPendingOpinions(h.member, h.id) == 1 })
 	h.secretary.waitFor("all are waited for", func() bool { return len(h.currentVoteRow().NotYetVoted) == 2 })
-	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.RemindVoters{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
-	h.member.waitFor("reminded", func() bool {
-		b, _ := h.member.Votes.Ballot(h.voteRef)
-		return b.ReminderCount == 1 && b.IsWrittenOpinion && b.MayVote
-	})
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn"}))
 	h.member.waitFor("answered", func() bool {
 		v, _ := findVoteInAgenda(h.member, h.voteRef)

@@ -67,7 +67,7 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 
 			f.Settings = &c
 			err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f)
-			if (err != nil) != (template.IsWrittenOpinion() && mode == poll.Secret) {
+			if err != nil {
 				t.Errorf("%s %s: %q", template, mode, err)
 			}
 		}

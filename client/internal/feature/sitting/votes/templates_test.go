@@ -10,10 +10,10 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-func TestWrittenOpinionsAreNeverSecret(t *testing.T) {
-	f := VoteForm{Question: "Cho ý kiến?", Template: meeting.TemplateWrittenOpinions, Mode: poll.Secret}
+func TestVotesInAdvanceAreNotPrepared(t *testing.T) {
+	f := VoteForm{Question: "Cho ý kiến?", Template: meeting.TemplateWrittenOpinions, Mode: poll.NamesShownAfterResult}
 	if _, ok := f.buildPlan(); ok {
-		t.Error("a secret vote asks for a remark")
+		t.Error("the template is still accepted")
 	}
 }
 
