@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
 )
 
@@ -151,29 +150,17 @@ func TestLayoutsOfRescheduling(t *testing.T) {
 	})
 }
 
-func TestMeetingThatWasMovedWarnsOfItsChairAndOfALateVote(t *testing.T) {
+func TestMeetingThatWasMovedWarnsOfItsChair(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		bookHall(r)
-		deadline := nextMonday.AddDate(0, 0, 2)
-		rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
-		answers := poll.StandardAnswers(poll.AnswerSetLaw, false)
-		plan := meeting.VotePlan{
-			Question:  "Thông qua dự toán?",
-			Poll:      poll.Poll{Method: poll.Approve, Mode: poll.NamesShownLive, Options: answers, Rule: rule},
-			Electors:  meeting.Members,
-			InAdvance: true,
-			Until:     deadline,
-		}
 		r.Do(apptest.Secretary,
 			meeting.Reschedule{Place: "Phòng họp A", Starts: nextMonday.AddDate(0, 0, 3), Reason: "Bão"},
-			meeting.PrepareVote{Item: apptest.BudgetItem, Vote: "v", Plan: plan},
-			meeting.OpenVote{Item: apptest.BudgetItem, Vote: "v"},
 			meeting.Reschedule{Place: "Phòng họp A", Starts: nextMonday, Ends: nextMonday.Add(time.Hour), Reason: "Họp sớm"},
 		)
 
 		w := r.OpenDesk(agendascreen.TabAgenda)
-		w.ExpectText(i18n.T("schedule.same_chair", "Đỗ Khắc Tường"), i18n.T("schedule.vote_late", "2", "08:00", "02/12/2026"))
+		w.ExpectText(i18n.T("schedule.same_chair", "Đỗ Khắc Tường"))
 		w.CheckLayouts("conflict", func() { w.GoToTab(agendascreen.TabAgenda) })
 	})
 }

@@ -295,7 +295,7 @@ func (c *ChairPanel) openAnnulForm(vote votes.VoteRow) {
 // askForReason asks why a vote is cancelled or annulled, and submits the command.
 func (c *ChairPanel) askForReason(vote votes.VoteRow, title string, command func(reason string) meeting.Command) {
 	field := input.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
-	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+opinionDraftStorageKey(vote.VoteRef), field)
+	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+voteStorageKey(vote.VoteRef), field)
 	leave := func() { c.stack.Back() }
 
 	submit := func() {

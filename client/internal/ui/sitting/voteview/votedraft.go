@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/shared/domain/meeting"
@@ -20,6 +21,11 @@ type voteDraft struct {
 
 func (d *SecretaryPanel) draftStorageKey(vote meeting.VoteID) string {
 	return "vote/" + d.meetingID + "/" + string(d.item.ID) + "/" + string(vote)
+}
+
+// voteStorageKey returns the part of a draft's key that identifies a vote. Its prefix is that of the drafts already on devices.
+func voteStorageKey(vote agenda.VoteRef) string {
+	return "opinion/" + vote.Meeting + "/" + string(vote.Item) + "/" + string(vote.Vote)
 }
 
 // loadDraft returns the stored draft of a vote, or a new draft from f if there is none or it is stale.

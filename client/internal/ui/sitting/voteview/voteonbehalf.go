@@ -24,7 +24,7 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 	var answers []*widget.BallotButton
 
 	remark := input.NewTextArea(i18n.T("vote.for.remark"), "", 3)
-	typed := pane.NewDraft(c.draftStore, "remark/"+opinionDraftStorageKey(vote.VoteRef)+"/"+string(voter.ID), remark)
+	typed := pane.NewDraft(c.draftStore, "remark/"+voteStorageKey(vote.VoteRef)+"/"+string(voter.ID), remark)
 	remarks := false
 	for i, choice := range vote.Choices {
 		remarks = remarks || choice.RequiresRemark
@@ -115,7 +115,7 @@ func (c *ChairPanel) OpenTallyForm(vote agenda.VoteRef) {
 		IsPanel:  c.isAtDesk,
 		Commands: c.commands,
 		Drafts:   c.draftStore,
-		DraftKey: "figures/" + opinionDraftStorageKey(vote) + view.PlanDigest,
+		DraftKey: "figures/" + voteStorageKey(vote) + view.PlanDigest,
 		OnSaved:  func() { c.showCommandResult(nil) },
 	}, view)
 }
