@@ -14,15 +14,15 @@ import (
 
 func TestPollOfAnAgendaItem(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		const title, question = "Ý kiến về dự toán", "Thông qua dự toán"
-		item := route.Meeting{ID: apptest.MeetingID, Item: apptest.BudgetItem}
-		origin := display.MeetingAndItem(apptest.MeetingTitle, "2")
+		const title, question = "Ý kiến về báo cáo", "Thông qua báo cáo"
+		item := route.Meeting{ID: apptest.MeetingID, Item: apptest.ReportItem}
+		origin := display.MeetingAndItem(apptest.MeetingTitle, "1")
 		r.PublishMeeting()
 
 		w := r.Open(apptest.Secretary, apptest.Mouse)
 		w.Go(item)
 		w.Tap(i18n.T("consultation.for_item"))
-		w.ExpectText(origin, "Tờ trình về dự toán ngân sách năm 2027", i18n.T("consultation.members_count", 4))
+		w.ExpectText(origin, "Báo cáo kinh tế - xã hội", i18n.T("consultation.members_count", 4))
 
 		w.Tap(i18n.T("common.edit"))
 		w.Fill(i18n.T("consultation.subject"), title)
@@ -52,7 +52,7 @@ func TestPollOfAnAgendaItem(t *testing.T) {
 
 		w = r.Open(apptest.Member)
 		w.Go(route.Poll{ID: id})
-		r.Do(apptest.Secretary, meeting.SetAudience{ID: apptest.BudgetItem, Restricted: true, Audience: []meeting.PersonID{apptest.Chair}})
+		r.Do(apptest.Secretary, meeting.SetAudience{ID: apptest.ReportItem, Restricted: true, Audience: []meeting.PersonID{apptest.Chair}})
 		w.ExpectNoText(title, question)
 	})
 }
@@ -74,7 +74,8 @@ func TestRestrictedResultIsNotOffered(t *testing.T) {
 		r.DoIn("p", apptest.Chair, meeting.SendConsultation{Submission: 1}, answer, meeting.CloseConsultation{})
 
 		w := r.Open(apptest.Secretary, apptest.Mouse)
-		w.Go(route.Meeting{ID: apptest.MeetingID, Item: apptest.RestrictedItem})
+		w.Go(route.Meeting{ID: apptest.MeetingID})
+		w.Tap("Công tác cán bộ")
 		w.ExpectText("Bổ nhiệm")
 		w.ExpectNoText(i18n.T("consultation.add_to_agenda"))
 	})
