@@ -56,7 +56,9 @@ func TestPollLosesThoseWhoLeaveItsItem(t *testing.T) { // [Y9]
 
 				assertEqual(t, "polls to take over", len(fx.registry.Catalog().ConsultationTakeoverCandidates("desk")), 0)
 				assertEqual(t, "takeover", fx.submitAndWait("desk", "p1", meeting.TakeOver{}).Code, string(meeting.OutsideAudience))
-				assertEqual(t, "entry", fx.registry.Catalog().List("head", meeting.ForOpinions)[0].Consultation, protocol.ConsultationStatus{
+
+				entry := fx.registry.Catalog().List("head", meeting.ForOpinions)[0]
+				assertEqual(t, "entry", entry.Consultation, protocol.ConsultationStatus{
 					Stage:        "open",
 					Subject:      createPollFor("i1").Subject,
 					IsRestricted: true,

@@ -62,7 +62,8 @@ func TestRestrictedResultIsNotOffered(t *testing.T) {
 		advice, _ := poll.BuiltinRule(poll.RuleSetStrawPoll)
 		answer := meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}}}
 		r.PublishMeeting()
-		r.Do(apptest.Secretary, meeting.SetAudience{ID: apptest.RestrictedItem, Restricted: true, Audience: []meeting.PersonID{apptest.Chair}})
+		audience := []meeting.PersonID{apptest.Chair}
+		r.Do(apptest.Secretary, meeting.SetAudience{ID: apptest.RestrictedItem, Restricted: true, Audience: audience})
 		r.DoIn("p", apptest.Secretary,
 			meeting.Create{
 				Description: meeting.Description{Purpose: meeting.ForOpinions},

@@ -36,7 +36,7 @@ func BenchmarkThousandNames(b *testing.B) {
 	var show, turn []time.Duration
 	for b.Loop() {
 		start := time.Now()
-		w.SetContent(pane.ScrollColumn(buildBallotListByVoter(newNameList(8), result, nil)...))
+		w.SetContent(pane.ScrollColumn(buildBallotListByVoter(newNameList(8), result)...))
 		show = append(show, time.Since(start))
 
 		for range 5 {
