@@ -27,8 +27,6 @@ type Options struct {
 	Title, Author, Subject string
 	// Date is the creation time in the PDF metadata.
 	Date time.Time
-	// Landscape selects landscape orientation.
-	Landscape bool
 	// Sans selects Noto Sans instead of Tinos.
 	Sans bool
 	// BodySize is the font size of body text; zero means 14.
@@ -67,7 +65,7 @@ const (
 func New(opt Options) *Doc {
 	opt = withDefaults(opt)
 	pdf := fpdf.NewCustom(&fpdf.InitType{
-		OrientationStr: orientation(opt.Landscape),
+		OrientationStr: "P",
 		UnitStr:        "mm",
 		Size:           fpdf.SizeType{Wd: A4.Width, Ht: A4.Height},
 	})
@@ -106,13 +104,6 @@ func withDefaults(opt Options) Options {
 	return opt
 }
 
-func orientation(landscape bool) string {
-	if landscape {
-		return "L"
-	}
-	return "P"
-}
-
 // fontFilesByFamilyAndStyle maps a pair of font family and style to the contents of the font file.
 var fontFilesByFamilyAndStyle = map[[2]string][]byte{
 	{"tinos", ""}:   fonts.TinosRegular,
@@ -139,7 +130,7 @@ func (d *Doc) NewPage() {
 }
 
 func (d *Doc) startPage() {
-	d.pdf.AddPageFormat(orientation(d.opt.Landscape), fpdf.SizeType{Wd: A4.Width, Ht: A4.Height})
+	d.pdf.AddPageFormat("P", fpdf.SizeType{Wd: A4.Width, Ht: A4.Height})
 	d.y = d.opt.Margins[0]
 	if n := d.pdf.PageNo(); n > 1 && !d.opt.Unnumbered {
 		const numberSize, numberTop = 13, 10

@@ -143,7 +143,7 @@ func TestTrailingHeadingIsDrawn(t *testing.T) {
 }
 
 func TestTallRowContinuesOnNextPage(t *testing.T) {
-	d := New(Options{Landscape: true})
+	d := New(Options{})
 	d.Text("Bảng tổng hợp")
 	long := strings.Repeat("Đề nghị bổ sung giải trình về nguồn vốn. ", 200)
 	s := d.startTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}, {Title: "Ý kiến", Width: 2}}})
