@@ -1,7 +1,6 @@
 package desk
 
 import (
-
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
