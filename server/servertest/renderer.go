@@ -343,7 +343,7 @@ func (Renderer) Text(_ context.Context, file string, page int) (document.Text, e
 // RecognizedText is the text that recognition finds on every scanned page.
 const RecognizedText = "ngân sách nhà nước"
 
-// IllegibleText, as Room.OCRText, makes recognition report writing that it cannot read.
+// IllegibleText is the Room.OCRText that makes recognition report writing that it cannot read.
 const IllegibleText = "(illegible)"
 
 // recognizer implements document.Recognizer.

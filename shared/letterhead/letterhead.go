@@ -93,6 +93,28 @@ func Read(page protocol.PageText) (out Letterhead) {
 	}
 
 	rows, isDraft := withoutDraftMarks(rowsOf(page))
+	out = readRows(rows)
+	if out.Kind == "" {
+		return Letterhead{}
+	}
+
+	if m := annexNumberPattern().FindStringSubmatch(out.Subject); m != nil && out.Kind == annex {
+		out.Number = m[1]
+		out.Subject = out.Subject[len(m[0]):]
+	}
+
+	if isDraft {
+		out.Kind = "Dự thảo " + out.Kind
+	}
+	if start := letterSubjectPattern().FindString(out.Subject); start != "" {
+		out.Subject = "Về việc " + out.Subject[len(start):]
+	}
+
+	return out
+}
+
+// readRows finds the number, the kind and the subject in the first rows of a page. Kind is "" if they have no heading.
+func readRows(rows []pagetext.Row) (out Letterhead) {
 	for i, r := range rows[:min(len(rows), maxHeadingRow)] {
 		line := r.Text()
 		leftColumn, _, _ := strings.Cut(line, "Độc lập") // the motto may follow a number that wraps
@@ -123,22 +145,6 @@ func Read(page protocol.PageText) (out Letterhead) {
 			}
 			break
 		}
-	}
-
-	if out.Kind == "" {
-		return Letterhead{}
-	}
-
-	if m := annexNumberPattern().FindStringSubmatch(out.Subject); m != nil && out.Kind == annex {
-		out.Number = m[1]
-		out.Subject = out.Subject[len(m[0]):]
-	}
-
-	if isDraft {
-		out.Kind = "Dự thảo " + out.Kind
-	}
-	if start := letterSubjectPattern().FindString(out.Subject); start != "" {
-		out.Subject = "Về việc " + out.Subject[len(start):]
 	}
 
 	return out

@@ -11,7 +11,6 @@ import (
 	"testing"
 )
 
-
 // uiSources returns the non-test files of all UI packages, for all platforms, keyed by folder.
 func uiSources(t *testing.T) map[string][][]byte {
 	sources := map[string][][]byte{}

@@ -53,6 +53,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		ProgramVersion: c.ProgramVersion,
 		Fingerprint:    c.Fingerprint,
 		Mail:           c.Mail,
+		KV:             c.KV,
 		CheckHealth:    c.CheckHealth,
 		RecentLogs:     c.RecentLogs,
 		StartedAt:      c.Now().UTC().Truncate(time.Second),

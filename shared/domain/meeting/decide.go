@@ -11,8 +11,6 @@ import (
 const (
 	MaxTitle        = 500
 	MaxName         = roster.MaxName
-	MaxKind         = 100
-	MaxPlace        = 300
 	MaxReason       = 1000
 	MaxItems        = 300  // items per meeting
 	MaxParticipants = 2000 // participants per meeting

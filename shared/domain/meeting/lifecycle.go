@@ -18,6 +18,12 @@ const (
 	Deputy   FormOfAddress = "deputy"
 )
 
+// Limits of a Description, in characters. See also MaxTitle.
+const (
+	MaxKind  = 100
+	MaxPlace = 300
+)
+
 // Description holds a meeting's general information, without its agenda and participants.
 type Description struct {
 	Title   string        `json:"title"`

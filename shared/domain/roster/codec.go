@@ -26,7 +26,7 @@ var eventTypeByKind = map[string]reflect.Type{}
 
 // declareEvents makes events known to DecodeEvent. Call it beside them, as `var _ = declareEvents(…)`. It panics if a kind is
 // declared twice.
-func declareEvents(events ...Event) struct{} {
+func declareEvents(events ...Event) struct{} { //nolint:unparam // the result lets a package-level declaration call it
 	for _, e := range events {
 		if eventTypeByKind[e.Kind()] != nil {
 			panic("event " + e.Kind() + " is declared twice")

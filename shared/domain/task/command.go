@@ -37,7 +37,7 @@ var (
 
 // declare makes a command and its new events known to Decide and to the codec. Call it beside them, as `var _ = declare(…)`. It
 // panics if a kind is declared twice.
-func declare(c Command, by senders, events ...Body) struct{} {
+func declare(c Command, by senders, events ...Body) struct{} { //nolint:unparam // the result lets a package-level declaration call it
 	if sendersByKind[c.Kind()] != 0 {
 		panic("command " + c.Kind() + " is declared twice")
 	}

@@ -138,7 +138,7 @@ func (a *App) openRequestedAddress() {
 }
 
 func (a *App) openAddress(address string) {
-	console, meetingID, at := parseAddress(address)
+	_, meetingID, _ := parseAddress(address)
 	place, id := parsePlace(address, meetingID)
 	isLoading := !a.Agenda.Meetings().Loaded && len(a.Shell.Views()) == 1 // the user's roles are not known yet
 	awaitsRoles := isLoading && place == shell.PlaceMeetings && id != ""
@@ -153,6 +153,13 @@ func (a *App) openAddress(address string) {
 	a.routeLoaded = true
 	a.routeToRestore = nil
 	a.skipAutoOpen = true
+	a.openInPlace(address)
+}
+
+// openInPlace opens what an address names in its place, which is open.
+func (a *App) openInPlace(address string) {
+	console, meetingID, at := parseAddress(address)
+	place, id := parsePlace(address, meetingID)
 
 	isPollEditor := console == "poll" && a.Shell.HasDesk()
 	switch {

@@ -53,10 +53,9 @@ func (s *Shell) bindKeyboardHandlers() {
 			return
 		}
 
-		switch {
-		case r == '?':
+		if r == '?' {
 			s.Go(route.Help{})
-		default:
+		} else {
 			s.stack.Top().TypedRune(r)
 		}
 	})

@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
@@ -23,6 +24,7 @@ type RoomHandler struct {
 	Identity                            *identity.Service
 	Auth                                *httpx.Authenticator
 	Registry                            *engine.Registry
+	KV                                  kvstore.Store // for a setting that needs no service of its own
 	Mail                                *mailqueue.Service
 	Translator                          *httpx.Translator
 	RoomID, ProgramVersion, Fingerprint string

@@ -3,7 +3,10 @@ package editor
 import (
 	"slices"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/assets/icons"
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/consultations"
@@ -16,9 +19,6 @@ import (
 	"phonghop/client/internal/ui/kit/sortable"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
-
-	"fyne.io/fyne/v2"
-	"phonghop/client/internal/core/device"
 )
 
 // detailsModel is the selected item or document. Upload progress, the votes and the script are updated in place.

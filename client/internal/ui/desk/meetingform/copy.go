@@ -54,9 +54,8 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 		wasReady := ready
 
 		ready = isReady
-		if ready && !wasReady && x.formOfAddress.SelectedIndex() == 0 { // the source meeting has just been loaded
-			address := mf.env.MeetingAdmin.MeetingEditorView(source.ID).Form.Address
-			x.formOfAddress.Set(max(slices.Index(formsOfAddress, address), 0), true)
+		if ready && !wasReady {
+			x.completeFrom(mf.env.MeetingAdmin.MeetingEditorView(source.ID).Form)
 		}
 
 		x.form.SubmitButton.SetEnabled(ready)

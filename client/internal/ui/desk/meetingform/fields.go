@@ -32,11 +32,14 @@ type textField struct {
 	in                func(*desk.MeetingForm) *string
 }
 
-// textFields lists the lines of text that are not part of the schedule. Those after the kind follow the times.
+// textFields lists the lines of text that are not part of the schedule.
 var textFields = []textField{
 	{"desk.meeting_title", "desk.meeting_title_hint", true, meeting.MaxTitle, func(m *desk.MeetingForm) *string { return &m.Title }},
 	{"desk.kind", "desk.kind_hint", false, meeting.MaxKind, func(m *desk.MeetingForm) *string { return &m.Kind }},
 }
+
+// firstTextAfterTimes is the index in textFields from which the fields stand below the times.
+const firstTextAfterTimes = 2
 
 // meetingFields holds the fields of the meeting form.
 type meetingFields struct {
@@ -113,7 +116,7 @@ func (x *meetingFields) objectsWithoutSchedule() []fyne.CanvasObject {
 }
 
 func (x *meetingFields) lastObjects() (out []fyne.CanvasObject) {
-	for _, in := range x.texts[2:] {
+	for _, in := range x.texts[firstTextAfterTimes:] {
 		out = append(out, in.Object())
 	}
 	return append(out, x.formOfAddress.Object(i18n.T("desk.address")))
@@ -242,6 +245,17 @@ func (x *meetingFields) applyRemoteChanges(base, current desk.MeetingForm) {
 	}
 	if formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)] == base.Address {
 		x.formOfAddress.Set(max(slices.Index(formsOfAddress, current.Address), 0), true)
+	}
+}
+
+// completeFrom fills the fields that the list of meetings lacks, once the meeting that is being copied has loaded. It keeps what the
+// user has entered.
+func (x *meetingFields) completeFrom(source desk.MeetingForm) {
+	for i := firstTextAfterTimes; i < len(textFields); i++ {
+		x.texts[i].ApplyRemoteChange("", *textFields[i].in(&source))
+	}
+	if x.formOfAddress.SelectedIndex() == 0 {
+		x.formOfAddress.Set(max(slices.Index(formsOfAddress, source.Address), 0), true)
 	}
 }
 

@@ -90,7 +90,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	if v.data.Next.ID != "" {
 		column.Add(v.buildNextMeeting())
 	} else {
-		empty := emptyState(v.Env, v.data.Meetings, deskButton(v.Env, v.data.Meetings))
+		empty := emptyState(v.data.Meetings, deskButton(v.Env, v.data.Meetings))
 		column.Add(widget.NewPanel(empty))
 	}
 

@@ -119,7 +119,7 @@ func (v *meetingsPage) buildTab() []fyne.CanvasObject {
 	case v.model.tab != listTab:
 		return v.calendar.Build(all, v.model.view.Today, v.model.tab == weekTab)
 	case len(all) == 0:
-		return []fyne.CanvasObject{emptyState(v.Env, v.model.view, nil)}
+		return []fyne.CanvasObject{emptyState(v.model.view, nil)}
 	}
 
 	return slices.Concat(
@@ -173,7 +173,7 @@ func deskButton(env shell.Env, v agenda.MeetingsView) *widget.Button {
 }
 
 // emptyState says why no meeting is shown. It offers firstStep, which may be nil, only once the list has loaded.
-func emptyState(env shell.Env, v agenda.MeetingsView, firstStep *widget.Button) fyne.CanvasObject {
+func emptyState(v agenda.MeetingsView, firstStep *widget.Button) fyne.CanvasObject {
 	switch {
 	case v.Loaded && len(v.Past) > 0:
 		return widget.EmptyState(icons.Calendar, i18n.T("home.no_meeting"), "", firstStep)

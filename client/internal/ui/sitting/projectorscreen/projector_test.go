@@ -98,7 +98,7 @@ func addMembers(r *apptest.Room, count int) (names []string) {
 			Order:    10 + i,
 		}
 		r.AddPerson(p)
-		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(p.ID)}})
+		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: p.ID}})
 		names = append(names, p.Name)
 	}
 
