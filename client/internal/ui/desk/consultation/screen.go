@@ -75,8 +75,6 @@ func open(env shell.Env, id string) {
 	}
 }
 
-// EditedPollID returns the ID of the consultation, or "" until a new one is saved.
-func (s *Screen) EditedPollID() string { return s.id }
 
 // Title implements pane.View.
 func (*Screen) Title() string { return i18n.T("consultation.title") }

@@ -46,7 +46,7 @@ func (ed *Editor) NextStep() pane.Step {
 			return pane.Step{
 				Label:   i18n.T("chair.read"),
 				Missing: i18n.Join(": ", i18n.T("approving.waits"), r.AwaitingReview[0].FileName),
-				Run:     func() { ed.showItem(r.Item) },
+				Run:     func() { ed.ShowItem(r.Item) },
 			}
 		}
 	}
@@ -77,9 +77,9 @@ func (ed *Editor) fixPublishProblem(c desk.PublishProblem) {
 	case (c.MessageKey == "desk.lacking_audience" || c.MessageKey == "desk.lacking_item_chair") && len(c.Items) > 0:
 		ed.chooseAudience(c.Items[0])
 	case len(c.Items) > 0:
-		ed.showItem(ed.nextItemAfterSelection(c.Items))
+		ed.ShowItem(ed.nextItemAfterSelection(c.Items))
 	case c.MessageKey == "desk.lacking_invitation":
-		ed.showItem(ed.Meeting.SelectedItemID)
+		ed.ShowItem(ed.Meeting.SelectedItemID)
 		ed.Meeting.SetNotice(i18n.T("desk.invite_guests_help"))
 	case c.MessageKey == "desk.lacking_items":
 		ed.show(ed.agendaTab)

@@ -74,7 +74,7 @@ func New(env shell.Env, id string, showTab func(pane.Tab)) *Editor {
 	ed.units = units.New(env, host, ed.room)
 	ed.detailsForms = ed.meetingForms.NewDetailsForms(m)
 	ed.participants = participants.New(m, ed.room)
-	ed.documents = documents.New(m, ed.showItem)
+	ed.documents = documents.New(m, ed.ShowItem)
 	ed.invitations = invitations.New(m, ed.participants, ed.checks)
 
 	ed.readiness.editor = ed
@@ -167,8 +167,8 @@ func (ed *Editor) show(t *tab) {
 	ed.showTab(t)
 }
 
-// showItem brings the agenda to the front, with the details of an item.
-func (ed *Editor) showItem(id meeting.ItemID) {
+// ShowItem brings the agenda to the front, with the details of an item.
+func (ed *Editor) ShowItem(id meeting.ItemID) {
 	ed.show(ed.agendaTab)
 	ed.agenda.selectRow(string(id))
 }

@@ -29,6 +29,7 @@ type meetingEditor interface {
 	Close()
 	// NextStep returns the next step before or during the sitting, or the zero value.
 	NextStep() pane.Step
+	ShowItem(id meeting.ItemID)
 	// Menu returns the rare actions on the meeting.
 	Menu() []widget.MenuItem
 }

@@ -30,6 +30,11 @@ func Open(env shell.Env, to route.Meeting) {
 		return
 	}
 
+	if page.desk != nil {
+		page.desk.ShowItem(to.Item)
+		return
+	}
+
 	page.selectItem(to.Item)
 	page.list.reveal(to.Item)
 	env.Shell.Redraw()
