@@ -24,8 +24,6 @@ func (s *Shell) TopView() pane.View {
 	return views[len(views)-1]
 }
 
-// IsOnTop reports whether v is shown, with no other page over it.
-func (s *Shell) IsOnTop(v pane.View) bool { return s.stack.Top() == v }
 
 // ResetToFirstView closes all views and shows the first view of the current sign-in stage. It is used, for example,
 // after the user changes rooms.
