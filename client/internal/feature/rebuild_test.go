@@ -19,7 +19,6 @@ import (
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/sitting/chair"
 	"phonghop/client/internal/feature/sitting/rollcall"
-	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/client/replica"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
@@ -211,9 +210,6 @@ func asShown(model any) any {
 		return m
 	case reader.View:
 		m.ItemRow = item(m.ItemRow)
-		return m
-	case votes.VoteListView:
-		m.Now = time.Time{}
 		return m
 	}
 
