@@ -14,7 +14,8 @@ import (
 //
 // Word and LibreOffice make a bookmark of each paragraph with a heading style, and offices use these styles for layout. So the
 // bookmarks are judged by what they say, whichever program made them. Those of the document's form are removed. The rest win unless
-// they lack more of the headings than they add. Ten added ones win in any case if none was removed, because a collection of
+// they lack more of the headings than they add, or some were removed and the rest skip the body.
+// Ten added ones win in any case if none was removed, because a collection of
 // decisions has a bookmark for each decision and none for its articles.
 func Choose(bookmarks []protocol.OutlineEntry, headings []Heading) []protocol.OutlineEntry {
 	const minDeliberateEntries = 10
@@ -22,9 +23,10 @@ func Choose(bookmarks []protocol.OutlineEntry, headings []Heading) []protocol.Ou
 	lacking, added := compare(kept, headings)
 
 	isUsedForLayout := len(kept) < len(bookmarks)
+	addsMore := lacking < added && (!isUsedForLayout || !skipsBody(kept, headings))
 	winsTie := lacking == added && !isUsedForLayout
 	isDeliberate := added >= minDeliberateEntries*fullWeight && !isUsedForLayout
-	if len(headings) == 0 || lacking < added || winsTie || isDeliberate {
+	if len(headings) == 0 || addsMore || winsTie || isDeliberate {
 		return kept
 	}
 
@@ -34,6 +36,17 @@ func Choose(bookmarks []protocol.OutlineEntry, headings []Heading) []protocol.Ou
 	}
 
 	return entries
+}
+
+// skipsBody reports whether the document has divisions, and no bookmark after the title page precedes the last of them. The bookmarks
+// then cover only an annex.
+func skipsBody(bookmarks []protocol.OutlineEntry, headings []Heading) bool {
+	for _, last := range slices.Backward(headings) {
+		if last.isDivision() {
+			return !slices.ContainsFunc(bookmarks, func(b protocol.OutlineEntry) bool { return b.Page > 1 && b.Page <= last.Page })
+		}
+	}
+	return false
 }
 
 // The fixed parts of a document's form (Decree 30/2020, Appendix I).

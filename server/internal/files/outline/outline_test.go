@@ -81,6 +81,8 @@ func TestChoose(t *testing.T) { // [H19]
 		"no bookmarks":      {decision, "", articles},
 		"styles for layout": {decision, "QUYẾT ĐỊNH|Về phí chợ|ỦY BAN NHÂN DÂN XÃ|QUYẾT ĐỊNH:\fNơi nhận:|- Như Điều 3;|CHỦ TỊCH", articles},
 		"many recipients":   {decision, "\fNơi nhận:" + strings.Repeat("|Sở Tài chính", 12), articles},
+		"styled annex":      {decision + "\fa", "\fNơi nhận:\fDANH SÁCH|Các chợ|Năm 2027|Đơn vị tính", articles},
+		"signed proposal":   {"a\fb\fc\f*Điều 1. Phí", "\fLý do\fKết quả|CHỦ TỊCH\fDự thảo", "Lý do|Kết quả|Dự thảo"},
 		"only the signer":   {decision, "\fTM. ỦY BAN NHÂN DÂN|Lê Minh", articles},
 		"styled sentences":  {decision, "\f" + strings.Repeat("a) Giao Sở chủ trì;|", 12), articles},
 		"some articles":     {decision, "Điều 1. Phí\fĐiều 3. Hiệu lực", articles},
