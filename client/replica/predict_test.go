@@ -42,7 +42,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"official.configured", "official.removed", "official.comments_requested", "official.commented",
 		"official.version_returned", "official.correction_started", "official.remark_added",
 		"consultation.planned", "consultation.submitted", "consultation.returned", "consultation.reported",
-		"consultation.answer_recorded", "consultation.linked",
+		"consultation.answer_recorded", "consultation.linked", "consultation.exclusions_set",
 		"script.set", "speaker_clock.set", "attendance.corrected", "attendance.correction_explained",
 		"speaker.corrected",
 	}

@@ -44,6 +44,8 @@ const (
 type Consultation struct {
 	// Subject is zero unless the consultation belongs to an agenda item.
 	Subject Subject `json:"subject,omitzero"`
+	// Excluded are the former participants who were removed because they left the subject's audience. They return with it.
+	Excluded []Participant `json:"excluded,omitempty"`
 	// Note explains the request to the members.
 	Note string `json:"note,omitempty"`
 	// Workdays is the time to answer, counted from the day after sending.
@@ -117,6 +119,11 @@ func (s State) ConsultedMembers() []PersonID {
 		return v.Roll.Voters
 	}
 	return s.voteBase(ConsultationItem, VotePlan{}).Members
+}
+
+// wasConsulted reports whether a person is one of ConsultedMembers, or was left out of them as recused.
+func (s State) wasConsulted(who PersonID) bool {
+	return containsSorted(s.ConsultedMembers(), who) || recusalIndex(s.firstQuestion().Roll.Recused, who) >= 0
 }
 
 // BodyMembers returns the current memberships of a consultation's body, without people who have left the roster.

@@ -105,7 +105,7 @@ func (d *decision) checkPollParticipant(c SetParticipant) error {
 
 	p := c.Participant
 	members := d.state.ConsultedMembers()
-	wasAsked := containsSorted(members, p.Person) || recusalIndex(d.state.firstQuestion().Roll.Recused, p.Person) >= 0
+	wasAsked := d.state.wasConsulted(p.Person)
 	keepsMembership := p.Member == wasAsked
 	keepsChairman := p.Chairman == d.state.People[p.Person].Chairman
 	switch {
@@ -216,6 +216,7 @@ func (d *decision) submitConsultation(SubmitConsultation) error {
 		return err
 	}
 
+	d.carryRecusals(d.state, d.state.Consultation.Subject.Item)
 	d.emit("", ConsultationSubmitted{})
 	return nil
 }
@@ -277,6 +278,7 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 		}
 	}
 
+	s = d.carryRecusals(s, s.Consultation.Subject.Item)
 	isAsked := func(who PersonID) bool { return s.Contents[ConsultationItem].RecusalReason(who) == "" }
 	if !slices.ContainsFunc(s.ConsultedMembers(), isAsked) {
 		return newRefusal(ConsultationIncomplete, "members")

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 )
@@ -15,7 +16,8 @@ type Subject struct {
 }
 
 // FollowSubject is the server's command to bring a consultation in line with the audience of its subject, at any stage. It removes
-// the people outside that audience, restricts the consultation if the subject is restricted, and replaces a last secretary who is gone.
+// the people outside that audience and readmits those who are back in it, restricts the consultation if the subject is restricted, and
+// replaces a last secretary who is gone.
 type FollowSubject struct{}
 
 // ConsultationLinked records the subject of a new consultation.
@@ -23,17 +25,29 @@ type ConsultationLinked struct {
 	Subject Subject `json:"subject"`
 }
 
+// ConsultationExclusionsSet replaces Consultation.Excluded.
+type ConsultationExclusionsSet struct {
+	People []Participant `json:"people,omitempty"`
+}
+
 // Kind implements Command or Body.
-func (FollowSubject) Kind() string      { return "consultation.follow_subject" }
-func (ConsultationLinked) Kind() string { return "consultation.linked" }
+func (FollowSubject) Kind() string             { return "consultation.follow_subject" }
+func (ConsultationLinked) Kind() string        { return "consultation.linked" }
+func (ConsultationExclusionsSet) Kind() string { return "consultation.exclusions_set" }
 
 var (
 	_ = declare(command[FollowSubject]{purposes: polls, byServer: (*decision).followSubject})
 	_ = declareEvent(StreamMeeting, State.applyConsultationLinked)
+	_ = declareEvent(StreamMeeting, State.applyConsultationExclusions)
 )
 
 func (s State) applyConsultationLinked(b ConsultationLinked, _ Event) State {
 	s.Consultation.Subject = b.Subject
+	return s
+}
+
+func (s State) applyConsultationExclusions(b ConsultationExclusionsSet, _ Event) State {
+	s.Consultation.Excluded = b.People
 	return s
 }
 
@@ -84,12 +98,18 @@ func (s State) isInPollAudience(who PersonID, item AgendaItem) bool {
 	return !item.Restricted || slices.Contains(item.Audience, who)
 }
 
-// subjectItem returns the item to which the consultation belongs. If that was removed from its draft, the consultation's own item
-// stands in, so that a restricted consultation keeps its people and admits no others.
+// subjectItem returns the item to which the consultation belongs, also after it was removed from its draft. Once the meeting has
+// forgotten it, the consultation's own item stands in, so that a restricted consultation keeps its people and admits no others.
 func (d *decision) subjectItem() AgendaItem {
-	if item, ok := d.actor.SubjectMeeting.Items[d.state.Consultation.Subject.Item]; ok {
+	source := d.actor.SubjectMeeting
+	id := d.state.Consultation.Subject.Item
+	if item, ok := source.Items[id]; ok {
 		return item
 	}
+	if at := slices.IndexFunc(source.RemovedItems, func(item AgendaItem) bool { return item.ID == id }); at >= 0 {
+		return source.RemovedItems[at]
+	}
+
 	return d.state.Items[ConsultationItem]
 }
 
@@ -97,7 +117,8 @@ func (d *decision) isOutsideSubject(who PersonID) bool {
 	return d.actor.SubjectMeeting != nil && !d.actor.SubjectMeeting.isInPollAudience(who, d.subjectItem())
 }
 
-// checkSubjectAudience refuses to go on with a draft that has somebody outside its subject's audience.
+// checkSubjectAudience refuses to go on with a draft that has somebody outside its subject's audience, or whose meeting was
+// deleted.
 //
 // It also completes DiffersFromBody for a body without a member list. The subject's meeting then says who the members are, and a
 // binding rule needs all of them.
@@ -105,6 +126,9 @@ func (d *decision) checkSubjectAudience() error {
 	s := d.state
 	if d.actor.SubjectMeeting == nil {
 		return nil
+	}
+	if d.actor.SubjectMeeting.IsDiscarded() {
+		return newRefusal(BadState, "subject")
 	}
 	if slices.ContainsFunc(slices.Collect(maps.Keys(s.People)), d.isOutsideSubject) {
 		return newRefusal(OutsideAudience, "participants")
@@ -161,12 +185,26 @@ func (d *decision) createForSubject(c Create) error {
 	}
 
 	d.addSubjectPeople(*source, item)
-	for _, carried := range source.CarryRecusals(item.ID, ConsultationItem, nil, d.actor.Roster) {
-		recusal := carried.(DeclareRecusal)
-		d.emit(ConsultationItem, RecusalSet{Person: recusal.Person, Reason: recusal.Reason, ByOther: true})
-	}
+	d.carryRecusals(d.state, item.ID)
 
 	return nil
+}
+
+// carryRecusals gives the consultation s the recusals of its subject that it lacks, and returns it with them.
+func (d *decision) carryRecusals(s State, subject ItemID) State {
+	if d.actor.SubjectMeeting == nil {
+		return s
+	}
+
+	for _, carried := range d.actor.SubjectMeeting.CarryRecusals(subject, ConsultationItem, nil, d.actor.Roster) {
+		recusal := carried.(DeclareRecusal)
+		if s.Contents[ConsultationItem].RecusalReason(recusal.Person) == "" {
+			d.emit(ConsultationItem, RecusalSet{Person: recusal.Person, Reason: recusal.Reason, ByOther: true})
+			s = Apply(s, d.events[len(d.events)-1])
+		}
+	}
+
+	return s
 }
 
 func (d *decision) addSubjectPeople(source State, item AgendaItem) {
@@ -200,13 +238,20 @@ func (d *decision) followSubject(FollowSubject) error {
 
 	people := slices.Sorted(maps.Keys(s.People))
 	remaining := slices.DeleteFunc(slices.Clone(people), d.isOutsideSubject)
+	excluded, returning := d.splitExcluded()
 	for _, who := range people {
 		if !containsSorted(remaining, who) {
 			d.emit("", ParticipantRemoved{who})
+			excluded = append(excluded, s.People[who])
 		}
 	}
 
-	if s.Consultation.IsSubmitted && len(remaining) < len(people) { // a leader must not approve another list than the one submitted
+	if !slices.EqualFunc(excluded, s.Consultation.Excluded, Participant.equal) {
+		d.emit("", ConsultationExclusionsSet{excluded})
+	}
+
+	hasOtherPeople := len(remaining) < len(people) || len(returning) > 0
+	if s.Consultation.IsSubmitted && hasOtherPeople { // a leader must not approve another list than the one submitted
 		d.emit("", ConsultationReturned{})
 	}
 
@@ -215,17 +260,63 @@ func (d *decision) followSubject(FollowSubject) error {
 		d.emit("", AudienceSet{ID: ConsultationItem, Restricted: true, Audience: sortedPeople(remaining)})
 	}
 
-	d.replaceLastSecretary()
+	for _, p := range returning {
+		d.emit("", ParticipantSet{p})
+	}
+
+	if !slices.ContainsFunc(returning, func(p Participant) bool { return p.HasRole(Secretary) }) {
+		d.replaceLastSecretary()
+	}
+
 	return nil
 }
 
-// replaceLastSecretary gives a consultation whose secretaries are all gone the first secretary of its subject, if there is one.
-func (d *decision) replaceLastSecretary() {
-	isEligible := func(p Participant) bool {
-		return p.HasRole(Secretary) && !d.isOutsideSubject(p.Person) && !d.actor.Roster.RemovedPersonIDs[p.Person]
+// splitExcluded returns the excluded people who are still outside the audience, and those who return. It omits those who have been
+// added again by hand or have left the roster.
+func (d *decision) splitExcluded() (excluded, returning []Participant) {
+	s := d.state
+	hasChairman := s.firstByPrecedence(func(p Participant) bool { return p.Chairman }) != ""
+
+	for _, p := range s.Consultation.Excluded {
+		if _, takesPart := s.People[p.Person]; takesPart || d.actor.Roster.RemovedPersonIDs[p.Person] {
+			continue
+		}
+		if d.isOutsideSubject(p.Person) {
+			excluded = append(excluded, p)
+			continue
+		}
+
+		if d.isPollSent() { // the sending has fixed the members
+			p.Member = s.wasConsulted(p.Person)
+		}
+		p.Chairman = p.Chairman && p.Member && !hasChairman
+		hasChairman = hasChairman || p.Chairman
+		if p.Member || len(p.Roles) > 0 {
+			returning = append(returning, p)
+		}
 	}
-	successor := d.actor.SubjectMeeting.firstByPrecedence(isEligible)
-	if successor == "" || d.state.firstByPrecedence(isEligible) != "" {
+
+	return excluded, returning
+}
+
+// replaceLastSecretary gives a consultation whose secretaries are all gone the first secretary of its subject. If that meeting is cancelled
+// and has none in the audience, it can get none, so the consultation's own leader or first participant takes the role.
+func (d *decision) replaceLastSecretary() {
+	source := d.actor.SubjectMeeting
+	isAvailable := func(p Participant) bool {
+		return !d.isOutsideSubject(p.Person) && !d.actor.Roster.RemovedPersonIDs[p.Person]
+	}
+	isSecretary := func(p Participant) bool { return p.HasRole(Secretary) && isAvailable(p) }
+	isLeader := func(p Participant) bool { return p.HasRole(Chair) && isAvailable(p) }
+	if d.state.firstByPrecedence(isSecretary) != "" {
+		return
+	}
+
+	successor := source.firstByPrecedence(isSecretary)
+	if successor == "" && (source.IsCancelled() || source.IsDiscarded()) {
+		successor = cmp.Or(d.state.firstByPrecedence(isLeader), d.state.firstByPrecedence(isAvailable))
+	}
+	if successor == "" {
 		return
 	}
 

@@ -2,6 +2,7 @@ package meeting_test
 
 import (
 	"maps"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -152,10 +153,114 @@ func TestConsultationFollowsANarrowerAudience(t *testing.T) { // [Y9]
 
 	m.want("", secondSecretary, meeting.SetAudience{ID: "open"}, meeting.RemoveParticipant{Person: delegate})
 	c.want("", "", meeting.FollowSubject{})
-	c.wantPeople(secondSecretary, chair)
+	c.wantPeople(secondSecretary, chair, member, secretary)
 
 	summary := meeting.OfficialRef{Type: official.OpinionSummary}
 	if c.RestrictedItemOf(summary) == "" || c.PublicTitle() == c.Title {
 		t.Error("the restriction was lifted")
+	}
+}
+
+func sentFor(m *consultation, item meeting.ItemID) *consultation {
+	c := draftFor(m, item)
+	c.want("", secretary, sampleConsultationPlan(), meeting.SubmitConsultation{})
+	c.want("", chair, meeting.SendConsultation{Submission: 1})
+	return c
+}
+
+// restrictByMistake narrows the audience of the item "open" to its secretary, and undoes that.
+func restrictByMistake(m, c *consultation, meanwhile func()) {
+	m.want("", secretary, meeting.SetAudience{ID: "open", Restricted: true})
+	c.want("", "", meeting.FollowSubject{})
+	c.wantPeople(secretary)
+
+	meanwhile()
+	m.want("", secretary, meeting.SetAudience{ID: "open"})
+	c.want("", "", meeting.FollowSubject{})
+}
+
+func TestExcludedPeopleReturnWithTheAudience(t *testing.T) { // [Y9]
+	for _, isClosed := range []bool{false, true} {
+		m := newSubjectMeeting(t)
+		c := sentFor(m, "open")
+		c.want("", delegate, answerWith(agree, agree))
+		before := c.People
+
+		restrictByMistake(m, c, func() {
+			if isClosed {
+				c.reachDeadline()
+			}
+		})
+		if !reflect.DeepEqual(c.People, before) || len(c.Consultation.Excluded) > 0 {
+			t.Errorf("closed %t: people %+v, were %+v", isClosed, c.People, before)
+		}
+		if !c.HasAnswered(delegate) || !c.MaySeeItem(delegate, meeting.ConsultationItem) {
+			t.Errorf("closed %t: the answer is lost, or cannot be read", isClosed)
+		}
+		if !isClosed {
+			c.want("", member, answerWith(agree, agree))
+		}
+	}
+}
+
+func TestPersonWhoWasNotAskedDoesNotReturnAsAMember(t *testing.T) { // [Y9]
+	m := newSubjectMeeting(t)
+	c := draftFor(m, "open")
+	m.want("", secretary, meeting.RemoveParticipant{Person: member})
+	c.want("", "", meeting.FollowSubject{})
+	c.want("", secretary, sampleConsultationPlan(), meeting.SubmitConsultation{})
+	c.want("", chair, meeting.SendConsultation{Submission: 1})
+
+	m.want("", secretary, setMember(member))
+	c.want("", "", meeting.FollowSubject{})
+	if c.MaySeeMeeting(member) {
+		t.Errorf("people: %+v", c.People)
+	}
+}
+
+func TestRemovedItemKeepsItsRestriction(t *testing.T) { // [Y9]
+	m := newSubjectMeeting(t)
+	c := sentFor(m, "open")
+	m.want("", secretary,
+		meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{chair}},
+		meeting.RemoveItem{ID: "open"},
+	)
+
+	c.want("", "", meeting.FollowSubject{})
+	if !c.IsRestrictedConsultation() || c.MaySeeMeeting(member) {
+		t.Errorf("people: %+v", c.People)
+	}
+}
+
+func TestRecusalOnTheItemCountsUntilTheSending(t *testing.T) { // [Y9]
+	m := newSubjectMeeting(t)
+	c := draftFor(m, "open")
+	c.want("", secretary, sampleConsultationPlan(), meeting.SubmitConsultation{})
+	m.want("", secretary, meeting.DeclareRecusal{Item: "open", Person: delegate, Reason: "Là ứng viên"})
+	c.want("", chair, meeting.SendConsultation{Submission: 1})
+
+	if slices.Contains(c.ConsultedMembers(), delegate) || c.try(delegate, answerWith(agree, agree)) == "" {
+		t.Errorf("the recused member is asked: %v", c.ConsultedMembers())
+	}
+}
+
+func TestPollOfADeletedMeetingIsNotSent(t *testing.T) { // [Y9]
+	m := newSubjectMeeting(t)
+	c := draftFor(m, "open")
+	c.want("", secretary, sampleConsultationPlan(), meeting.SubmitConsultation{})
+	m.want("", secretary, meeting.Discard{Reason: "Nhầm"})
+	c.want(meeting.BadState, chair, meeting.SendConsultation{Submission: 1})
+}
+
+func TestLeaderSucceedsTheLastSecretaryOfACancelledMeeting(t *testing.T) { // [Y9]
+	m := newSubjectMeeting(t)
+	m.want("", secretary, meeting.Publish{})
+	c := draftFor(m, "closed")
+	m.want("", secretary, meeting.Cancel{Reason: "Hoãn"})
+
+	c.room.RemovedPersonIDs = map[meeting.PersonID]bool{secretary: true}
+	c.want("", "", meeting.FollowSubject{})
+	if !c.People[chair].HasRole(meeting.Secretary) {
+		t.Errorf("people: %+v", c.People)
 	}
 }
