@@ -73,6 +73,7 @@ func (s *Shell) EnterPlace(id PlaceID, open func()) bool {
 
 	s.Window.Canvas().Unfocus() // not afterwards: a place may focus its field
 	defer s.Redraw()
+	defer s.startNavigation()()
 
 	for s.stack.Len() > 1 {
 		before := s.stack.Len()

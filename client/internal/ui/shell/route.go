@@ -57,6 +57,8 @@ func (s *Shell) Go(to route.Route) {
 	if open == nil {
 		panic(fmt.Sprintf("shell: no handler for %T", to)) // TestEveryRouteHasAHandler rules this out
 	}
+
+	defer s.startNavigation()()
 	open(s.Env(), to)
 }
 

@@ -63,6 +63,7 @@ type Shell struct {
 	stack       *pane.Stack
 	screenHosts map[int]*pane.Host // by index in Views
 	openedPlace PlaceID            // of the second view, if EnterPlace opened it
+	navigations int                // in progress; see startNavigation
 	states      map[reflect.Type]any
 
 	frame               *frame
@@ -189,10 +190,25 @@ func (s *Shell) Update() {
 		return
 	}
 
-	if s.stack.IsUpdating() { // a view has started a request while it was loaded, and would lose what it has asked of the clock
+	// A view may ask for an update while it is being opened or loaded. The router must not navigate in the middle of that, and the view
+	// would lose what it has asked of the clock.
+	if s.navigations > 0 || s.stack.IsUpdating() {
+		s.Refresh()
 		s.ScheduleUpdate()
 		return
 	}
+
+	s.update()
+}
+
+// startNavigation keeps Update from calling the router until end is called.
+func (s *Shell) startNavigation() (end func()) {
+	s.navigations++
+	return func() { s.navigations-- }
+}
+
+func (s *Shell) update() {
+	defer s.startNavigation()()
 
 	clock.Reset()
 	if stage := s.services.Device.Stage(); stage != s.signInStage || len(s.Views()) == 0 {

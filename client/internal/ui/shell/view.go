@@ -24,12 +24,13 @@ func (s *Shell) TopView() pane.View {
 	return views[len(views)-1]
 }
 
-
 // ResetToFirstView closes all views and shows the first view of the current sign-in stage. It is used, for example,
 // after the user changes rooms.
 func (s *Shell) ResetToFirstView() {
 	s.signInStage = ""
-	s.Update()
+	if !s.IsClosed() {
+		s.update()
+	}
 }
 
 // resetStack replaces the stack with the first view of the current stage.

@@ -28,13 +28,14 @@ import (
 // overview is the checklist, beside the code with which devices connect.
 type overview struct {
 	*Screen
-	health    pane.Remote[protocol.HealthReport]
-	language  i18n.Language // of health
-	mail      pane.Remote[protocol.MailSettings]
-	devices   pane.Remote[protocol.AllDevices]
-	security  pane.Remote[protocol.Security]
-	backups   pane.Remote[protocol.Backups]
-	actionErr error
+	health     pane.Remote[protocol.HealthReport]
+	language   i18n.Language // of health
+	mail       pane.Remote[protocol.MailSettings]
+	devices    pane.Remote[protocol.AllDevices]
+	security   pane.Remote[protocol.Security]
+	backups    pane.Remote[protocol.Backups]
+	actionErr  error
+	wasOffline bool
 
 	shown overviewModel
 }
@@ -88,11 +89,16 @@ func (o *overview) err() error {
 }
 
 func (o *overview) model() any {
-	if o.language != "" && o.language != i18n.CurrentLanguage() {
+	meetings := o.env.Agenda.Meetings()
+	isOffline := meetings.Status.ConnState.IsDisconnected()
+	isBackOnline := o.wasOffline && !isOffline
+	o.wasOffline = isOffline
+
+	hasFetched := o.language != ""
+	if hasFetched && (o.language != i18n.CurrentLanguage() || isBackOnline) {
 		o.fetch()
 	}
 
-	meetings := o.env.Agenda.Meetings()
 	structure := o.env.RoomAdmin.Org()
 	rows := checklist(facts{
 		isAdministrator: meetings.CanAdminister,

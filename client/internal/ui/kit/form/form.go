@@ -352,6 +352,10 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 		buttons = widget.Row(theme.Gap, 0, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary), f.SubmitButton)
 	}
 
+	if f.TextArea != nil {
+		f.TextArea.OnCancelled = f.CloseAfterConfirmingUnsavedInput
+	}
+
 	page := &pane.Page{OnBack: f.CloseAfterConfirmingUnsavedInput, IsPanel: !f.UseFullWidth}
 	layout := pane.FormLayout
 	if f.UseFullWidth {
