@@ -306,7 +306,7 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 			continue
 		}
 
-		f, err := d.openFile(ctx, file.hash, file.name)
+		f, err := d.openFile(ctx, file.hash, path.Base(file.name)) // the audit log must not get a restricted item's title
 		if err := d.addFile(path.Join(folder, file.folder, file.name+".pdf"), f, err); err != nil {
 			return err
 		}

@@ -63,7 +63,8 @@ type Job struct {
 // Check returns the name of the file, or a *meeting.Refusal if the request is invalid or not allowed.
 func (j *Job) Check(ctx context.Context) (name string, err error) {
 	s, err := j.authorize(ctx)
-	file := protocol.FileNameParts{Part: s.Title, Date: s.Starts}
+	title := s.PublicTitle() // the audit log records the name
+	file := protocol.FileNameParts{Part: title, Date: s.Starts}
 	switch j.Kind {
 	case protocol.ExportPack:
 		file.Kind = "Tài liệu họp"
@@ -74,7 +75,7 @@ func (j *Job) Check(ctx context.Context) (name string, err error) {
 	case protocol.ExportOffice:
 		return protocol.FileNameParts{Kind: "Dữ liệu cơ quan", Date: j.Now}.Name("zip"), err
 	default:
-		return bundle.ZIPName(protocol.FileNameParts{Kind: "Dữ liệu", Part: s.Title, Date: j.Now}.Name("zip")), err
+		return bundle.ZIPName(protocol.FileNameParts{Kind: "Dữ liệu", Part: title, Date: j.Now}.Name("zip")), err
 	}
 
 	return file.Name("pdf"), err
