@@ -56,7 +56,7 @@ func (s State) SubjectMeetingFor(c Command) string {
 	switch c := c.(type) {
 	case Create:
 		return c.Subject.Meeting
-	case SetParticipant, TakeOver, SubmitConsultation, SendConsultation, FollowSubject:
+	case SetParticipant, TakeOver, WithdrawRecusal, SubmitConsultation, SendConsultation, FollowSubject:
 		return s.Consultation.Subject.Meeting
 	}
 	return ""
@@ -190,14 +190,23 @@ func (d *decision) createForSubject(c Create) error {
 	return nil
 }
 
+func (d *decision) subjectRecusals(subject ItemID) (out []DeclareRecusal) {
+	if d.actor.SubjectMeeting == nil {
+		return nil
+	}
+	for _, carried := range d.actor.SubjectMeeting.CarryRecusals(subject, ConsultationItem, nil, d.actor.Roster) {
+		out = append(out, carried.(DeclareRecusal))
+	}
+	return out
+}
+
+func (d *decision) isRecusedInSubject(who PersonID) bool {
+	return slices.ContainsFunc(d.subjectRecusals(d.state.Consultation.Subject.Item), func(r DeclareRecusal) bool { return r.Person == who })
+}
+
 // carryRecusals gives the consultation s the recusals of its subject that it lacks, and returns it with them.
 func (d *decision) carryRecusals(s State, subject ItemID) State {
-	if d.actor.SubjectMeeting == nil {
-		return s
-	}
-
-	for _, carried := range d.actor.SubjectMeeting.CarryRecusals(subject, ConsultationItem, nil, d.actor.Roster) {
-		recusal := carried.(DeclareRecusal)
+	for _, recusal := range d.subjectRecusals(subject) {
 		if s.Contents[ConsultationItem].RecusalReason(recusal.Person) == "" {
 			d.emit(ConsultationItem, RecusalSet{Person: recusal.Person, Reason: recusal.Reason, ByOther: true})
 			s = Apply(s, d.events[len(d.events)-1])

@@ -244,6 +244,19 @@ func TestRecusalOnTheItemCountsUntilTheSending(t *testing.T) { // [Y9]
 	}
 }
 
+func TestRecusalIsWithdrawnOnTheItemFirst(t *testing.T) { // [Y9]
+	m := newSubjectMeeting(t)
+	m.want("", secretary, meeting.DeclareRecusal{Item: "open", Person: delegate, Reason: "Là ứng viên"})
+	c := draftFor(m, "open")
+	withdraw := meeting.WithdrawRecusal{Item: meeting.ConsultationItem, Person: delegate}
+	c.want(meeting.RecusedInSubject, secretary, withdraw)
+
+	m.want("", secretary, meeting.WithdrawRecusal{Item: "open", Person: delegate})
+	c.want("", secretary, withdraw, sampleConsultationPlan(), meeting.SubmitConsultation{})
+	c.want("", chair, meeting.SendConsultation{Submission: 1})
+	c.want("", delegate, answerWith(agree, agree))
+}
+
 func TestPollOfADeletedMeetingIsNotSent(t *testing.T) { // [Y9]
 	m := newSubjectMeeting(t)
 	c := draftFor(m, "open")

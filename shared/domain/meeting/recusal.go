@@ -203,6 +203,10 @@ func (d *decision) withdrawRecusal(c WithdrawRecusal) error {
 	if err := d.requireMayRecuse(c, c.Item, c.Person); err != nil {
 		return err
 	}
+	if d.isRecusedInSubject(c.Person) { // the sending would copy it again
+		return newRefusal(RecusedInSubject, "person")
+	}
+
 	return d.setRecusal(c.Item, RecusalSet{Person: c.Person})
 }
 

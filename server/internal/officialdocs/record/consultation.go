@@ -56,7 +56,9 @@ func (b *meetingRecordBuilder) trackConsultation(e meeting.Event) {
 			h.left[body.Person] = e.At
 		}
 	case meeting.ParticipantSet:
-		delete(h.left, body.Participant.Person)
+		if b.state.Phase != meeting.Closed { // a later return only restores the access
+			delete(h.left, body.Participant.Person)
+		}
 	}
 }
 
