@@ -300,7 +300,7 @@ func (r recording) checkClientReadsIt(t *testing.T) {
 }
 
 // varyingFields differ between runs, as do all times.
-var varyingFields = []string{"token", "epoch", "message"}
+var varyingFields = []string{"token", "epoch", "message", "render_version"}
 
 // missingFrom names the first value of the JSON text want that got lacks or has changed, or returns "". got may have more fields.
 func missingFrom(got, want json.RawMessage) string {

@@ -75,7 +75,6 @@ func open(env shell.Env, id string) {
 	}
 }
 
-
 // Title implements pane.View.
 func (*Screen) Title() string { return i18n.T("consultation.title") }
 
