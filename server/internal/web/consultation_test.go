@@ -166,7 +166,7 @@ func TestPollOfRestrictedItemRevealsNothing(t *testing.T) { // [Y9]
 	} {
 		reader.expectError("GET", "/v1/meetings/"+id, nil, http.StatusNotFound, protocol.CodeNotFound)
 		for _, path := range paths {
-			if body := string(reader.fetchBody(path)); strings.Contains(body, secret) {
+			if body := reader.fetchBody(path); strings.Contains(body, secret) {
 				t.Errorf("%s reveals the poll: %s", path, body)
 			}
 		}

@@ -34,7 +34,7 @@ func TestExportOfARestrictedPollKeepsItsTitleOutOfTheAuditLog(t *testing.T) { //
 	}
 	secretary.fetchBody(protocol.DownloadExport.At(export.ID).Path)
 
-	log := string(addPersonWithRole(t, r, roster.Auditor).fetchBody("/v1/audit"))
+	log := addPersonWithRole(t, r, roster.Auditor).fetchBody("/v1/audit")
 	if !strings.Contains(log, ".zip") || strings.Contains(strings.ToLower(log), "zebra") {
 		t.Errorf("the audit log: %s", log)
 	}
