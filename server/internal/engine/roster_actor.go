@@ -79,7 +79,6 @@ func (ra *RosterActor) publishState(s roster.State) {
 	lists := accountLists{s.Projectors(), s.ExcludedFromLibrary()}
 	if old := ra.accounts.Swap(&lists); old == nil || !lists.equal(*old) {
 		ra.options.onAccountsChanged()
-		ra.NotifyMeetingListChanged()
 	}
 }
 
@@ -226,6 +225,7 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 	publish := func() {
 		ra.size = size
 		ra.publishState(change.after)
+		ra.NotifyMeetingListChanged() // the list depends on a person's roles and units
 	}
 	if err := ra.store.commit(batch, []*streamChange[roster.State]{change}, publish); err != nil {
 		return fmt.Errorf("save roster: %w", err)

@@ -176,6 +176,23 @@ func TestMeetingListHasSittingTimes(t *testing.T) { // [H14]
 	})
 }
 
+func TestRosterChangeMakesDevicesFetchTheMeetingList(t *testing.T) { // [H14]
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		r := fx.newSubscriberTo("member", "room")
+		time.Sleep(time.Second)
+		r.takeMessages(t)
+
+		err := fx.registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetRoomName{Name: "Phòng họp số 2"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.takeMessages(t)
+
+		time.Sleep(time.Second)
+		expectMessages(t, "after the event", r.takeMessages(t), "presence room meeting_list_changed")
+	})
+}
+
 func TestMeetingList(t *testing.T) { // [H14] [N4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		r := fx.newSubscriberTo("member", "room")
