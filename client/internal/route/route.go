@@ -111,7 +111,7 @@ type SideBySide struct {
 // Notes is the user's notes in a meeting.
 type Notes struct{ Meeting string }
 
-// SpeakingNote is the form for what the user plans to say about an item.
+// SpeakingNote is the form for the user's notes for a speech on an item.
 type SpeakingNote struct {
 	Meeting string
 	Item    meeting.ItemID

@@ -13,10 +13,9 @@ import (
 // Choose returns the outline of a document: the file's own bookmarks, or the headings in its text.
 //
 // Word and LibreOffice make a bookmark of each paragraph with a heading style, and offices use these styles for layout. So the
-// bookmarks are judged by what they say, whichever program made them. Those of the document's form are removed. The rest win unless
-// they lack more of the headings than they add, or some were removed and the rest skip the body.
-// Ten added ones win in any case if none was removed, because a collection of
-// decisions has a bookmark for each decision and none for its articles.
+// bookmarks are judged by their titles, whichever program made them. Those of the document's form are removed. The rest are chosen
+// unless they lack more of the headings than they add, or some were removed and the rest skip the body. If none was removed and they
+// add ten or more, they are always chosen, because a collection of decisions has a bookmark for each decision and none for its articles.
 func Choose(bookmarks []protocol.OutlineEntry, headings []Heading) []protocol.OutlineEntry {
 	const minDeliberateEntries = 10
 	kept := withoutForm(bookmarks)

@@ -10,7 +10,8 @@
 //	})
 //
 // Everything runs in a synctest bubble on a network in memory. Time passes only when nothing else can happen, so a test never
-// polls or sleeps in real time. Only the rendering of PDF pages and the operating system's dialogs are replaced.
+// polls or sleeps in real time. The rendering of PDF pages and the operating system's dialogs are always replaced. A test can also
+// replace single replies of the server; see Room.Intercept.
 //
 // This package imports every screen, so tests that use it are in the external test package of their screen.
 package apptest

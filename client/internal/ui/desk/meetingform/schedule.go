@@ -18,7 +18,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Notices is what the editor says about a deleted draft and conflicts.
+// Notices holds the editor's warnings about a deleted draft and schedule conflicts.
 type Notices struct {
 	deletion  desk.DraftDeletion
 	conflicts []desk.ScheduleConflict

@@ -46,7 +46,7 @@ type InPlaceUpdater interface {
 	UpdateInPlace() bool
 }
 
-// Placement says where a View is shown.
+// Placement is the part of the window in which a View is shown.
 type Placement int
 
 // The values of Placement.
