@@ -6,7 +6,7 @@ import (
 )
 
 // clearFyneCaches releases the widgets of the closed windows, with their page images. Fyne does that only while it paints, which
-// its test driver never does.
+// its test driver does only for a screenshot.
 func clearFyneCaches() {
 	afterAllExpiries := time.Now().AddDate(100, 0, 0)
 	destroyExpiredRenderers(afterAllExpiries)
