@@ -32,17 +32,22 @@ func EncodeBody(b Body) ([]byte, error) {
 
 // DecodeBody decodes an event's body. An unknown kind yields an UnknownBody, not an error.
 func DecodeBody(data []byte) (Body, error) {
+	return DecodeBodyOf(eventTypeByKind, data, func(e Envelope) Body { return UnknownBody{e} })
+}
+
+// DecodeBodyOf is DecodeBody for any log of Envelopes. The types must implement T. unknown wraps an event of another kind or version.
+func DecodeBodyOf[T any](typeByKind map[string]reflect.Type, data []byte, unknown func(Envelope) T) (none T, err error) {
 	var e Envelope
 	if err := json.Unmarshal(data, &e); err != nil {
-		return nil, fmt.Errorf("event: %w", err)
+		return none, fmt.Errorf("event: %w", err)
 	}
 
-	t, ok := eventTypeByKind[e.Kind]
+	t, ok := typeByKind[e.Kind]
 	if !ok || e.V != 1 {
-		return UnknownBody{e}, nil
+		return unknown(e), nil
 	}
 
-	return decode[Body](t, e)
+	return decode[T](t, e)
 }
 
 // EncodeCommand encodes a command.
@@ -50,19 +55,24 @@ func EncodeCommand(c Command) ([]byte, error) { return encode(c.Kind(), 0, c) }
 
 // DecodeCommand decodes a command. It returns a *Refusal for invalid JSON or an unknown kind.
 func DecodeCommand(data []byte) (Command, error) {
+	return DecodeCommandOf[Command](clientCommandByKind, data)
+}
+
+// DecodeCommandOf is DecodeCommand for any set of commands. The types must implement T.
+func DecodeCommandOf[T any](typeByKind map[string]reflect.Type, data []byte) (none T, err error) {
 	var e Envelope
 	if err := json.Unmarshal(data, &e); err != nil {
-		return nil, newRefusal(Invalid, "command is not JSON")
+		return none, newRefusal(Invalid, "command is not JSON")
 	}
 
-	t, ok := clientCommandByKind[e.Kind]
+	t, ok := typeByKind[e.Kind]
 	if !ok {
-		return nil, newRefusal(UnknownKind, "command")
+		return none, newRefusal(UnknownKind, "command")
 	}
 
-	c, err := decode[Command](t, e)
+	c, err := decode[T](t, e)
 	if err != nil {
-		return nil, newRefusal(Invalid, e.Kind)
+		return none, newRefusal(Invalid, e.Kind)
 	}
 
 	return c, nil
@@ -91,9 +101,7 @@ func decode[T any](t reflect.Type, e Envelope) (T, error) {
 }
 
 // CommandKinds returns the kinds of all commands that clients may send, sorted, for documentation and tests.
-func CommandKinds() []string { return sortedKeys(clientCommandByKind) }
+func CommandKinds() []string { return slices.Sorted(maps.Keys(clientCommandByKind)) }
 
 // EventKinds returns all event kinds, sorted, for documentation and tests.
-func EventKinds() []string { return sortedKeys(eventTypeByKind) }
-
-func sortedKeys(m map[string]reflect.Type) []string { return slices.Sorted(maps.Keys(m)) }
+func EventKinds() []string { return slices.Sorted(maps.Keys(eventTypeByKind)) }

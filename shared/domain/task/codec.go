@@ -2,9 +2,7 @@ package task
 
 import (
 	"encoding/json"
-	"fmt"
 	"maps"
-	"reflect"
 	"slices"
 
 	"phonghop/shared/domain/meeting"
@@ -25,64 +23,20 @@ func EncodeBody(b Body) ([]byte, error) {
 	if u, ok := b.(UnknownBody); ok {
 		return json.Marshal(u.Envelope)
 	}
-	return encode(b.Kind(), 1, b)
+	return meeting.EncodeBody(b)
 }
 
 // DecodeBody decodes an event's body. An unknown kind yields an UnknownBody, not an error.
 func DecodeBody(data []byte) (Body, error) {
-	var e meeting.Envelope
-	if err := json.Unmarshal(data, &e); err != nil {
-		return nil, fmt.Errorf("event: %w", err)
-	}
-
-	t, ok := eventTypeByKind[e.Kind]
-	if !ok || e.V != 1 {
-		return UnknownBody{e}, nil
-	}
-
-	return decode[Body](t, e)
+	return meeting.DecodeBodyOf(eventTypeByKind, data, func(e meeting.Envelope) Body { return UnknownBody{e} })
 }
 
 // EncodeCommand encodes a command.
-func EncodeCommand(c Command) ([]byte, error) { return encode(c.Kind(), 0, c) }
+func EncodeCommand(c Command) ([]byte, error) { return meeting.EncodeCommand(c) }
 
 // DecodeCommand decodes a command. It returns a *meeting.Refusal for invalid JSON or an unknown kind.
 func DecodeCommand(data []byte) (Command, error) {
-	var e meeting.Envelope
-	if err := json.Unmarshal(data, &e); err != nil {
-		return nil, newRefusal(meeting.Invalid, "command is not JSON")
-	}
-
-	t, ok := commandTypeByKind[e.Kind]
-	if !ok {
-		return nil, newRefusal(meeting.UnknownKind, "command")
-	}
-
-	c, err := decode[Command](t, e)
-	if err != nil {
-		return nil, newRefusal(meeting.Invalid, e.Kind)
-	}
-
-	return c, nil
-}
-
-func encode(kind string, v int, body any) ([]byte, error) {
-	data, err := json.Marshal(body)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", kind, err)
-	}
-	return json.Marshal(meeting.Envelope{Kind: kind, V: v, Data: data})
-}
-
-func decode[T any](t reflect.Type, e meeting.Envelope) (T, error) {
-	var none T
-	p := reflect.New(t)
-	if len(e.Data) > 0 {
-		if err := json.Unmarshal(e.Data, p.Interface()); err != nil {
-			return none, fmt.Errorf("%s: %w", e.Kind, err)
-		}
-	}
-	return p.Elem().Interface().(T), nil
+	return meeting.DecodeCommandOf[Command](commandTypeByKind, data)
 }
 
 // CommandKinds returns all command kinds, sorted, for documentation and tests.
