@@ -47,7 +47,7 @@ func (c *Cursor) Open(at agenda.Position) error {
 // ViewAt returns the view of a page of a meeting's document, without anything about presenting. It obeys the limit on
 // reading ahead. Its Position is zero if the user may not read the document.
 func (svc *Service) ViewAt(meetingID string, at agenda.Position) View {
-	c := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := svc.currentContext(meetingID)
 	out := View{
 		Status:          c.Status(),
 		OtherSitting:    c.OtherSitting(),
@@ -98,7 +98,7 @@ func (f File) View(page int) View {
 // FileView is like ViewAt for a file. The view is read-only unless the user takes part in the file's meeting, because
 // notes are stored per meeting.
 func (svc *Service) FileView(f File, page int) View {
-	c := newMeetingContext(svc.device.SessionView(), f.Meeting, svc.device.Now())
+	c := svc.currentContext(f.Meeting)
 	out := f.View(page)
 	if c.View.Roster.ErasedFiles[f.Hash] {
 		out = View{IsErased: true}

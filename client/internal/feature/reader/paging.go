@@ -28,7 +28,7 @@ func (svc *Service) place(meetingID string) View {
 	svc.mu.Lock()
 	f := svc.updateFollowState(meetingID)
 	svc.mu.Unlock()
-	return newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()).placeView(f)
+	return svc.currentContext(meetingID).placeView(f)
 }
 
 // TurnPage moves by delta pages within the open document. If the user controls the presentation and follows the

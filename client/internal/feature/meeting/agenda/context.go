@@ -54,6 +54,11 @@ func NewMeetingContext(v session.View, meetingID string, deviceTime time.Time) M
 	return MeetingContext{View: v, ID: meetingID, State: v.Meetings[meetingID], Me: v.Me.ID, Now: v.Now(deviceTime)}
 }
 
+// CurrentContext returns the context of a meeting as the device knows it now.
+func CurrentContext(d device.Host, meetingID string) MeetingContext {
+	return NewMeetingContext(d.SessionView(), meetingID, d.Now())
+}
+
 // CalendarTime returns the time against which planned dates are judged: Now, or the device's time while the server's is in doubt.
 func (c MeetingContext) CalendarTime() time.Time {
 	if c.View.List.ClockInDoubt {

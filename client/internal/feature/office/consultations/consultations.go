@@ -42,7 +42,7 @@ func (svc *Service) Register() Register {
 
 // Consultation returns the view of one consultation. The caller keeps it subscribed.
 func (svc *Service) Consultation(id string) View {
-	return BuildView(agenda.NewMeetingContext(svc.device.SessionView(), id, svc.device.Now()))
+	return BuildView(agenda.CurrentContext(svc.device, id))
 }
 
 // Extend moves the deadline to the given number of working days after the current one.

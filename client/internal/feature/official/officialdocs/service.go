@@ -86,7 +86,7 @@ func SpecificCode(commandKind, code, what string) string {
 }
 
 func (svc *Service) meetingContext(meetingID string) agenda.MeetingContext {
-	return agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	return agenda.CurrentContext(svc.device, meetingID)
 }
 
 // Rows returns the documents of a meeting in which the user has a part, as BuildRows does.

@@ -31,7 +31,7 @@ func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 	shared := svc.sharedLayerPageByMeeting[meetingID]
 	pen := svc.pen
 	svc.mu.Unlock()
-	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	s := svc.currentContext(meetingID)
 	out := svc.inkAt(s, pos)
 
 	out.Pen = pen
@@ -52,7 +52,7 @@ func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 
 // SharedInk returns only the shared layer at a position, which everyone may see.
 func (svc *Service) SharedInk(meetingID string, pos agenda.Position) InkView {
-	out := svc.inkAt(newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), pos)
+	out := svc.inkAt(svc.currentContext(meetingID), pos)
 	out.Private = ink.Layer{}
 	out.UnmatchedPages = nil
 	return out

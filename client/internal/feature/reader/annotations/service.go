@@ -49,7 +49,7 @@ func (svc *Service) onChange(*device.Login) {
 	defer svc.mu.Unlock()
 
 	for id, pos := range svc.sharedLayerPageByMeeting {
-		s := newMeetingContext(svc.device.SessionView(), id, svc.device.Now())
+		s := svc.currentContext(id)
 		layer := s.State.Layers[meeting.LayerID{Item: pos.Item, Document: pos.Place.Document}]
 		if pos != svc.reader.CurrentPosition(id) || s.sharingDeniedTranslationKey(pos.Item, layer) != "" {
 			delete(svc.sharedLayerPageByMeeting, id)

@@ -8,7 +8,7 @@ import (
 // PerformStep performs a step returned by ConsoleView. It fails with the code bad_state if the meeting's state has
 // changed so that the step no longer applies.
 func (svc *Service) PerformStep(meetingID string, step Step) error {
-	now, alternative, _ := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()).nextSteps()
+	now, alternative, _ := svc.currentContext(meetingID).nextSteps()
 	if step.Is(alternative) {
 		now = alternative
 	}

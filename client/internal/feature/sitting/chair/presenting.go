@@ -26,7 +26,7 @@ func (svc *Service) TakePresenterRole(meetingID string) error {
 // PresenterCandidates lists whom the user can make the presenter of the running item, its reporter first. The caller must
 // not modify the result.
 func (svc *Service) PresenterCandidates(meetingID string) []device.PersonRow {
-	c := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := svc.currentContext(meetingID)
 	return presenterCandidates.Get(c.View.Memo, meetingID, c.ForDecisions())
 }
 

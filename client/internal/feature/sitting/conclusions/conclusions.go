@@ -37,7 +37,7 @@ func New(d device.Host) *Service { return &Service{device: d} }
 
 // Conclusion returns the view of an item's conclusion.
 func (svc *Service) Conclusion(meetingID string, item meeting.ItemID) View {
-	return buildView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), item)
+	return buildView(agenda.CurrentContext(svc.device, meetingID), item)
 }
 
 func buildView(c agenda.MeetingContext, item meeting.ItemID) View {

@@ -52,7 +52,7 @@ type CorrectionsView struct {
 // Corrections returns the notes of a meeting and the attendance at the sitting with the given 1-based number. The
 // result has no sittings unless the user is a secretary of the meeting.
 func (svc *Service) Corrections(meetingID string, sitting int) CorrectionsView {
-	c := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := svc.currentContext(meetingID)
 	out := CorrectionsView{Status: c.Status()}
 	if !c.State.MayRead(c.Me, meeting.SecretariatStream("")) {
 		return out
@@ -128,7 +128,7 @@ func (c meetingContext) attendees(sitting int) (out []Attendee) {
 
 // PossibleSpeakers lists the people to whom a note on the item may be attributed.
 func (svc *Service) PossibleSpeakers(meetingID string, item meeting.ItemID) (out []device.PersonRow) {
-	c := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := svc.currentContext(meetingID)
 	for _, p := range c.everyone() {
 		if c.State.MayBeNamedAsSpeaker(p.Person, item) {
 			out = append(out, agenda.PersonRowOf(p))

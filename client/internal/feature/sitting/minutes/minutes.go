@@ -11,7 +11,6 @@ import (
 	"github.com/google/uuid"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -102,13 +101,13 @@ func (svc *Service) NotesView(meetingID string, itemID meeting.ItemID, limit int
 	svc.mu.Lock()
 	draft := svc.draftsByMeeting[meetingID]
 	svc.mu.Unlock()
-	return buildView(newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), itemID, limit, draft)
+	return buildView(svc.currentContext(meetingID), itemID, limit, draft)
 }
 
 type meetingContext struct{ agenda.MeetingContext }
 
-func newMeetingContext(v session.View, meetingID string, deviceTime time.Time) meetingContext {
-	return meetingContext{agenda.NewMeetingContext(v, meetingID, deviceTime)}
+func (svc *Service) currentContext(meetingID string) meetingContext {
+	return meetingContext{agenda.CurrentContext(svc.device, meetingID)}
 }
 
 func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft) View {
@@ -219,7 +218,7 @@ func (c meetingContext) itemWithNewestNote(notesByItem map[meeting.ItemID][]secr
 
 // NoteTargets lists the items that notes can be taken on.
 func (svc *Service) NoteTargets(meetingID string) []ItemForNotes {
-	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	s := svc.currentContext(meetingID)
 	numbers := s.State.ItemNumbers()
 	var out []ItemForNotes
 	for _, item := range s.State.Agenda {
@@ -235,7 +234,7 @@ func (svc *Service) NoteTargets(meetingID string) []ItemForNotes {
 // character, it records the note's time and agenda item. When the field is cleared, it discards both. itemID is the
 // agenda item whose notes are shown, or "" for the whole meeting.
 func (svc *Service) UpdateNoteDraft(meetingID string, itemID meeting.ItemID, text string) {
-	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	s := svc.currentContext(meetingID)
 	svc.mu.Lock()
 
 	_, begun := svc.draftsByMeeting[meetingID]

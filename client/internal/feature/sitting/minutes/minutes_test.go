@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device/devicetest"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
@@ -65,7 +66,7 @@ func TestOnlySecretariesHaveNotes(t *testing.T) {
 	}
 
 	order := func(who meeting.PersonID, of meeting.ItemID, limit int) (out string, total int) {
-		v := buildView(newMeetingContext(m.View(who), "m", agendatest.CommandTime), of, limit, noteDraft{})
+		v := buildView(meetingContext{agenda.NewMeetingContext(m.View(who), "m", agendatest.CommandTime)}, of, limit, noteDraft{})
 		for _, r := range v.Rows {
 			out += string(r.ID)
 		}

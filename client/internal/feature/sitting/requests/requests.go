@@ -63,7 +63,7 @@ func New(d device.Host) *Service { return &Service{d} }
 
 // AssistanceRequests returns the view of a meeting's requests.
 func (svc *Service) AssistanceRequests(meetingID string) View {
-	return buildView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
+	return buildView(agenda.CurrentContext(svc.device, meetingID))
 }
 
 func buildView(c agenda.MeetingContext) View {
@@ -123,7 +123,7 @@ func dismissedAnnouncementsRecordName(meetingID string) string { return "notices
 
 // Announcements returns the user's undismissed announcements, oldest first.
 func (svc *Service) Announcements(meetingID string) []Announcement {
-	s := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	s := agenda.CurrentContext(svc.device, meetingID)
 	dismissed := sync.OnceValue(func() []string { return svc.dismissedAnnouncementIDs(meetingID) }) // reads the cache
 	var out []Announcement
 

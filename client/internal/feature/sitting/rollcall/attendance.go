@@ -129,7 +129,7 @@ func showsAttendanceOfEndedSitting(c agenda.MeetingContext) bool {
 
 // Attendance returns the attendance list of a meeting.
 func (svc *Service) Attendance(meetingID string) AttendanceView {
-	return attendanceView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
+	return attendanceView(agenda.CurrentContext(svc.device, meetingID))
 }
 
 func attendanceView(c agenda.MeetingContext) AttendanceView {

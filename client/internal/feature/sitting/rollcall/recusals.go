@@ -26,7 +26,7 @@ type RecusalRow struct {
 
 // CanRecuse reports whether Recusals has any item. It is cheap enough to call on every update.
 func (svc *Service) CanRecuse(meetingID string) bool {
-	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := agenda.CurrentContext(svc.device, meetingID)
 	return slices.ContainsFunc(c.State.Agenda, func(id meeting.ItemID) bool { return offersRecusal(c, id) })
 }
 
@@ -51,7 +51,7 @@ func offersRecusal(c agenda.MeetingContext, id meeting.ItemID) bool {
 
 // Recusals lists the items whose matter is to be decided or has a vote, in agenda order.
 func (svc *Service) Recusals(meetingID string) []RecusalItem {
-	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := agenda.CurrentContext(svc.device, meetingID)
 	in := c.WithoutBallots()
 	in.State.Attendance = nil
 	return recusals.Get(c.View.Memo, meetingID, in)

@@ -45,7 +45,7 @@ type SeatsView struct {
 
 // Seats returns a meeting's seating plan.
 func (svc *Service) Seats(meetingID string) SeatsView {
-	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := agenda.CurrentContext(svc.device, meetingID)
 	out := BuildSeatsView(c)
 
 	hall, ok := c.View.Roster.Halls[c.State.Hall]

@@ -79,7 +79,7 @@ func formOfAddress(s meeting.State, p meeting.Participant) meeting.FormOfAddress
 
 // Floor returns the floor view of a meeting.
 func (svc *Service) Floor(meetingID string) SpeakerQueueView {
-	out := floorView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
+	out := floorView(agenda.CurrentContext(svc.device, meetingID))
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	if chosen, ok := svc.speechLimitByMeeting[meetingID]; ok && out.CanGiveFloor {
@@ -171,7 +171,7 @@ func lastTimeLimit(s meeting.State) time.Duration {
 
 // SpeakerCandidates lists the people who could be given the floor and are neither speaking nor queued.
 func (svc *Service) SpeakerCandidates(meetingID string) []device.PersonRow {
-	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := agenda.CurrentContext(svc.device, meetingID)
 	s := c.State
 	f := c.State.Contents[c.State.Current].Floor
 	var out []device.PersonRow

@@ -27,7 +27,7 @@ type Participant struct {
 
 // Participants lists the people of a meeting by precedence, without projectors.
 func (svc *Service) Participants(meetingID string) []Participant {
-	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := agenda.CurrentContext(svc.device, meetingID)
 	return participants.Get(c.View.Memo, meetingID, c.ForDecisions())
 }
 
@@ -92,7 +92,7 @@ type Debate struct {
 
 // Debate returns the debate of an item. It is empty if the user may not see the item.
 func (svc *Service) Debate(meetingID string, item meeting.ItemID) Debate {
-	return debate(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), item)
+	return debate(agenda.CurrentContext(svc.device, meetingID), item)
 }
 
 func debate(c agenda.MeetingContext, item meeting.ItemID) (out Debate) {

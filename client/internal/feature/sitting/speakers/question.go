@@ -50,7 +50,7 @@ type QuestionsView struct {
 
 // Questions returns the questions view of a meeting.
 func (svc *Service) Questions(meetingID string) QuestionsView {
-	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := agenda.CurrentContext(svc.device, meetingID)
 	out := questionsView(c)
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
@@ -133,7 +133,7 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 // QuestionAddressees lists the people who can be asked a question now. The person who
 // presents the running item comes first. The list includes the user only if they may ask for others.
 func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
-	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	c := agenda.CurrentContext(svc.device, meetingID)
 	s := c.State
 	var out []device.PersonRow
 	for _, p := range c.Participants() {
@@ -150,7 +150,7 @@ func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 // AskQuestion addresses a question to a person, in the item from meeting.State.ItemForQuestion. An empty asker means the user.
 func (svc *Service) AskQuestion(meetingID string, asker, addressee meeting.PersonID, text string) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(meeting.ItemID) meeting.Command {
-		c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+		c := agenda.CurrentContext(svc.device, meetingID)
 		return meeting.AskQuestion{
 			Item:     c.State.ItemForQuestion(cmp.Or(asker, c.Me), addressee),
 			Question: floor.QuestionID(uuid.NewString()),

@@ -351,7 +351,7 @@ func (svc *Service) castSecretBallot(login *userVotingState, r ballotRecord) err
 
 // limitDelayToRemainingTime limits a delay to half of the vote's remaining time.
 func (svc *Service) limitDelayToRemainingTime(ref agenda.VoteRef, d time.Duration) time.Duration {
-	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	mc := svc.currentContext(ref.Meeting)
 	if v, ok := mc.findVote(ref); ok {
 		if timed, _ := mc.closingTime(v); timed {
 			left := max(v.Deadline.Sub(mc.Now), 0)
@@ -375,7 +375,7 @@ func (svc *Service) confirmNonSecretBallot(login *userVotingState, r ballotRecor
 		return false
 	}
 
-	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
+	mc := svc.currentContext(r.Meeting)
 	v, ok := mc.findVote(r.VoteRef)
 	if ok && mc.ballotView(r.Item, v, r).BallotState == BallotCounted {
 		r.Stage = ballotStageCounted
@@ -424,7 +424,7 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 
 // verifyBallot looks for a counted secret ballot in the published list, and erases the saved choice once it is found.
 func (svc *Service) verifyBallot(login *userVotingState, r ballotRecord) (retry bool) {
-	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
+	mc := svc.currentContext(r.Meeting)
 	v, ok := mc.findVote(r.VoteRef)
 	if ok && v.State == meeting.Cancelled {
 		r.Stage = ballotStageDone

@@ -126,7 +126,7 @@ type StandIn struct{ Name, StandsInFor string }
 
 // EligibleVoters lists, by precedence, everyone who may see the item, except projectors.
 func (svc *Service) EligibleVoters(meetingID string, item meeting.ItemID) EligibleVoters {
-	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	mc := svc.currentContext(meetingID)
 	return mc.eligibleVoters(item)
 }
 

@@ -13,3 +13,7 @@ type meetingContext struct{ agenda.MeetingContext }
 func newMeetingContext(v session.View, meetingID string, deviceTime time.Time) meetingContext {
 	return meetingContext{agenda.NewMeetingContext(v, meetingID, deviceTime)}
 }
+
+func (svc *Service) currentContext(meetingID string) meetingContext {
+	return meetingContext{agenda.CurrentContext(svc.device, meetingID)}
+}

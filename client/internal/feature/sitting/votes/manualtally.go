@@ -47,7 +47,7 @@ func (v ManualTallyView) NeedsChairmanVote(counts []int) bool {
 // ManualTally returns the manual tally form of a vote. ok is false if the user can neither enter nor correct the
 // count.
 func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bool) {
-	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	mc := svc.currentContext(ref.Meeting)
 	v, ok := mc.findVote(ref)
 	if !ok || (!mc.canEnterTally(ref.Item, v) && !mc.canCorrectTally(ref.Item, v)) {
 		return form, false

@@ -150,7 +150,7 @@ func (f VoteForm) IsAboutDraft() bool {
 
 // PossibleTellers lists, by precedence, the people who can be appointed to count a vote's ballots.
 func (svc *Service) PossibleTellers(ref agenda.VoteRef) []EligibleVoter {
-	c := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	c := svc.currentContext(ref.Meeting)
 	v, _ := c.findVote(ref)
 	mustBePresent := c.State.Current == ref.Item && v.Opened.IsZero() && !v.Plan.InAdvance
 	return slices.DeleteFunc(slices.Clone(c.eligibleVoters(ref.Item).People), func(p EligibleVoter) bool {

@@ -118,7 +118,7 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 }
 
 func (svc *Service) mayPreviewResult(ref agenda.VoteRef) bool {
-	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	mc := svc.currentContext(ref.Meeting)
 	v, ok := mc.findVote(ref)
 	return ok && mc.State.MayPreviewResult(mc.Me, v)
 }
@@ -177,7 +177,7 @@ func (svc *Service) ItemVotes(meetingID string, item meeting.ItemID) VoteListVie
 }
 
 func (svc *Service) listVotes(meetingID string, isListed func(meeting.ItemID) bool) VoteListView {
-	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
+	mc := svc.currentContext(meetingID)
 	out := VoteListView{
 		Status:      agenda.SyncStatusOf(mc.View),
 		CurrentItem: mc.State.Current,
@@ -368,7 +368,7 @@ func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting
 
 // ExtendVote gives a vote extra time. If the deadline has already passed, the extra time starts now.
 func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
-	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	mc := svc.currentContext(ref.Meeting)
 	v, ok := mc.findVote(ref)
 	if !ok {
 		return device.NewError(protocol.CodeNotFound)
@@ -387,7 +387,7 @@ func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
 // create another.
 func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agenda.VoteRef, err error) {
 	repeat = ref
-	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	mc := svc.currentContext(ref.Meeting)
 
 	v, ok := mc.findVote(ref)
 	if !ok {

@@ -108,7 +108,7 @@ func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meet
 
 // VoteForm returns the form of an existing vote.
 func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
-	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	mc := svc.currentContext(ref.Meeting)
 	v, ok := mc.findVote(ref)
 	if !ok {
 		return f, false

@@ -20,7 +20,7 @@ func (c meetingContext) canVoteForOthers(v meeting.Voting) bool {
 // CastBallotFor enters a non-secret ballot that a person gave orally or on paper. The event log names both the voter
 // and the user who entered the ballot. It replaces an earlier entry, but not the person's own ballot.
 func (svc *Service) CastBallotFor(ref agenda.VoteRef, who meeting.PersonID, b poll.Ballot) error {
-	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	mc := svc.currentContext(ref.Meeting)
 	v, ok := mc.findVote(ref)
 	switch {
 	case !ok:

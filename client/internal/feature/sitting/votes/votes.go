@@ -66,7 +66,7 @@ func (c meetingContext) awaitsManualResult(v meeting.Voting) bool {
 
 // Ballot returns the user's view of one vote, or false if they cannot see it.
 func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
-	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+	mc := svc.currentContext(ref.Meeting)
 	vote, ok := mc.findVote(ref)
 	if !ok {
 		return b, false
