@@ -28,6 +28,5 @@ func ConfirmNewUpload(name string) widget.Confirmation {
 		Title:    i18n.T("erase.allow_ask", name),
 		HelpText: i18n.T("erase.allow_help"),
 		YesLabel: i18n.T("erase.allow"),
-		NoLabel:  i18n.T("common.cancel"),
 	}
 }

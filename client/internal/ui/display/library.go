@@ -56,6 +56,5 @@ func ConfirmExposure(e library.Exposure, confirm func(widget.Confirmation, func(
 		Title:    i18n.T("library.widens"),
 		HelpText: help,
 		YesLabel: i18n.T("library.add_anyway"),
-		NoLabel:  i18n.T("common.cancel"),
 	}, copyFile)
 }

@@ -59,7 +59,6 @@ func ClockButtons(a agenda.ClockAlert, confirm func(widget.Confirmation, func())
 				Title:    i18n.T("clock.ask", datefmt.TimeAndDate(clock.Now().Add(offset).Local())),
 				HelpText: ClockTimes(a, clock.Now()) + "\n" + i18n.T("clock.ask_help"),
 				YesLabel: i18n.T("clock.ask_yes"),
-				NoLabel:  i18n.T("common.cancel"),
 			}, submit)
 		})
 	}

@@ -173,7 +173,7 @@ func (x *fileBrowserPage) build() fyne.CanvasObject {
 		cancel = x.picker.host.Back
 	}
 
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, cancel)}
+	buttons := []fyne.CanvasObject{widget.NewCancelButton(cancel)}
 	if x.multiSelect {
 		buttons = append(buttons, x.selectAllButton, x.addButton)
 	} else if x.confirmButton != nil {

@@ -86,7 +86,6 @@ func addSaveControls(page *fileBrowserPage, name string, onChosen func(path stri
 		page.picker.host.Confirm(widget.Confirmation{
 			Title:       i18n.T("files.replace_ask", typed),
 			YesLabel:    i18n.T("files.replace"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		},
 			func() { onChosen(path) })

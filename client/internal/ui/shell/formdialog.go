@@ -5,7 +5,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
@@ -48,7 +47,7 @@ func (s *Shell) ShowForm(f FormDialog) {
 	}
 
 	column.Objects = append(column.Objects, f.Objects...)
-	dialog.WithFooter(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, dialog.Hide),
+	dialog.WithFooter(widget.NewCancelButton(dialog.Hide),
 		widget.NewButton(f.SubmitLabel, widget.ButtonFilled, submit))
 	dialog.ShowOn(s.Window.Canvas())
 }

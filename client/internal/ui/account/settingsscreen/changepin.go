@@ -76,7 +76,7 @@ func (v *changePINPage) Draw() fyne.CanvasObject {
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.submit)
 	save.SetEnabled(!v.busy)
 	objects = append(objects, v.oldPINField, v.newPINField, v.confirmField)
-	return v.Shell.FormPage(v.scroll, objects, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, v.Shell.Pop), save)
+	return v.Shell.FormPage(v.scroll, objects, widget.NewCancelButton(v.Shell.Pop), save)
 }
 
 // submit validates the fields and requests the PIN change.

@@ -202,7 +202,6 @@ func confirmSignOut(env shell.Env) {
 		Title:       i18n.T("signin.sign_out_ask"),
 		HelpText:    i18n.T("signin.sign_out_help"),
 		YesLabel:    i18n.T("signin.sign_out"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
 	if lines := unsentDataWarnings(env); len(lines) > 0 {

@@ -220,7 +220,6 @@ func (j *joinPage) confirmForgetRoom(key string) {
 		Title:       i18n.T("join.forget_ask"),
 		HelpText:    i18n.T("join.forget_help"),
 		YesLabel:    i18n.T("join.forget"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, func() {
 		j.Device.ForgetRoom(key)

@@ -78,7 +78,6 @@ func (v *lockPage) Draw() fyne.CanvasObject {
 			Title:       i18n.T("signin.sign_out_ask"),
 			HelpText:    i18n.T("signin.sign_out_help"),
 			YesLabel:    i18n.T("signin.sign_out"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		}, func() {
 			v.Device.SignOut()

@@ -161,7 +161,6 @@ func (p *pages) confirm(name string, onYes func()) {
 		Title:       i18n.T("erase.ask", name),
 		HelpText:    i18n.T("erase.ask_help"),
 		YesLabel:    i18n.T("erase.yes"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, onYes)
 }

@@ -71,7 +71,6 @@ func (p *Pages) confirmAdding(links []protocol.IdentityLink) {
 		Title:    i18n.T("identity.add_all_ask", i18n.FormatNumber(len(links))),
 		HelpText: i18n.T("identity.add_help"),
 		YesLabel: i18n.T("identity.add_yes"),
-		NoLabel:  i18n.T("common.cancel"),
 	}, func() { p.changeLinks(links...) })
 }
 

@@ -130,7 +130,6 @@ func (p *Pages) buildProvider(v provider) []fyne.CanvasObject {
 			Title:       i18n.T("identity.turn_off_ask", i18n.T(v.titleKey)),
 			HelpText:    i18n.T("identity.turn_off_help"),
 			YesLabel:    i18n.T("identity.turn_off"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		}, func() { p.send(protocol.SaveIdentitySettings.With(v.without)) })
 	})

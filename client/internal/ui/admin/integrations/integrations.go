@@ -108,7 +108,6 @@ func (p *Pages) confirm(title, help, yes string, onYes func()) {
 		Title:       title,
 		HelpText:    help,
 		YesLabel:    yes,
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, onYes)
 }

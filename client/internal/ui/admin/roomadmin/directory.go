@@ -101,7 +101,6 @@ func (d *otherRoomPeopleSearch) confirmRequest(p protocol.DirectoryPerson) {
 		Title:    i18n.T("join_room.request_ask", p.Person.Name),
 		HelpText: i18n.T("join_room.request_help"),
 		YesLabel: i18n.T("join_room.request"),
-		NoLabel:  i18n.T("common.cancel"),
 	}
 	if p.Requested {
 		call = protocol.WithdrawPersonRequest.At(id).Call

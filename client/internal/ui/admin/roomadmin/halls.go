@@ -80,7 +80,6 @@ func (rp *Pages) editHall(h roster.Hall) {
 		Title:       i18n.T("units.delete_ask", h.Name),
 		HelpText:    i18n.T("halls.delete_help"),
 		YesLabel:    i18n.T("common.yes"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
 

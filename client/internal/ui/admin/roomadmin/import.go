@@ -58,7 +58,7 @@ func (rp *Pages) OpenPeopleImportPage() {
 		table.Column{Title: i18n.T("roster.order"), Width: 80, WideOnly: true}, section.Column("desk.column_contact", 180, 2),
 		section.Whole("desk.column_notes", 180, 2))
 	p.preview.OnSelectionChanged = p.readTicks
-	buttons := []fyne.CanvasObject{p.skipped, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, rp.host.Back), p.addButton}
+	buttons := []fyne.CanvasObject{p.skipped, widget.NewCancelButton(rp.host.Back), p.addButton}
 
 	p.object = pane.ActionLayout(
 		i18n.T("desk.paste_people"),

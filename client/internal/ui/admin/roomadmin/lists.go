@@ -128,7 +128,6 @@ func (rp *Pages) resetSuggestionList(list roster.ListName) {
 		Title:       i18n.T("lists.back_ask", suggestionListTitle(list)),
 		HelpText:    i18n.T("lists.back_help"),
 		YesLabel:    i18n.T("lists.back"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, func() {
 		before := slices.Clone(rp.roster().SuggestionEntries(list))

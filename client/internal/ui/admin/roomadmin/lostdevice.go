@@ -90,7 +90,6 @@ func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice)
 			Title:       i18n.T("lost.ask", title),
 			HelpText:    i18n.T("lost.ask_help", name),
 			YesLabel:    i18n.T("lost.report"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		},
 			func() { l.reportLost(d.ID) })

@@ -53,7 +53,6 @@ func (rp *Pages) confirmPINReset(people []meeting.PersonID, onConfirmed func()) 
 		Title:       i18n.N("pins.ask", len(people)),
 		HelpText:    i18n.T("pins.ask_help"),
 		YesLabel:    i18n.T("pins.give"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	},
 		func() {

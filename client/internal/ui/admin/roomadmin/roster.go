@@ -68,7 +68,6 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 				Title:       i18n.T("desk.remove_person_ask", p.Name),
 				HelpText:    i18n.T("desk.remove_person_help"),
 				YesLabel:    i18n.T("common.remove"),
-				NoLabel:     i18n.T("common.cancel"),
 				Destructive: true,
 			}
 			rp.host.Confirm(ask, func() {

@@ -341,7 +341,6 @@ func (x *rosterPage) confirmRemoval(rowIDs []string) {
 		Title:       i18n.T("desk.remove_person_ask", who),
 		HelpText:    i18n.T("desk.remove_person_help"),
 		YesLabel:    i18n.T("common.remove"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, func() {
 		// The user goes last, because they can remove nobody afterwards.

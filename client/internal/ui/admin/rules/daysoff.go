@@ -113,7 +113,6 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 				Title:       i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)),
 				HelpText:    i18n.T("days_off.remove_help"),
 				YesLabel:    i18n.T("common.remove"),
-				NoLabel:     i18n.T("common.cancel"),
 				Destructive: true,
 			},
 				func() { rp.host.Send(protocol.DeleteDaysOff.At(strconv.Itoa(y.Year)).Call, f.BeginRequest(nil)) })

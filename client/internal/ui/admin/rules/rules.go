@@ -392,7 +392,6 @@ func (rp *Pages) editRule(r roster.Rule) {
 			Title:       i18n.T("rules.remove_ask", r.Name),
 			HelpText:    i18n.T("rules.remove_help"),
 			YesLabel:    i18n.T("common.remove"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		}
 		rp.host.Confirm(ask, func() { rp.service.RemoveRule(id, x.form.BeginRequest(nil)) })

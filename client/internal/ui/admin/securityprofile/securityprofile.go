@@ -127,7 +127,7 @@ func (p *page) confirmProfile(profile security.Profile) {
 }
 
 func (p *page) confirm(title, help, yes string, onYes func()) {
-	p.host.Confirm(widget.Confirmation{Title: title, HelpText: help, YesLabel: yes, NoLabel: i18n.T("common.cancel")}, onYes)
+	p.host.Confirm(widget.Confirmation{Title: title, HelpText: help, YesLabel: yes}, onYes)
 }
 
 func (p *page) accountSection() []fyne.CanvasObject {

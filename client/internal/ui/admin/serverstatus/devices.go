@@ -267,7 +267,6 @@ func (s *deviceList) deviceButtons(d protocol.DeviceState, name string) []fyne.C
 				Title:    i18n.T("server_status.sign_out_ask", title),
 				HelpText: i18n.T("server_status.sign_out_help", name),
 				YesLabel: i18n.T("signin.sign_out"),
-				NoLabel:  i18n.T("common.cancel"),
 			},
 				func() { h.Send(protocol.SignOutDevice.At(d.Person, d.ID).Call, s.onDeviceAction) })
 		}).WithIcon(icons.LogOut)), widget.NewText(i18n.T("server_status.sign_out_help", name), widget.StyleSecondary))
@@ -278,7 +277,6 @@ func (s *deviceList) deviceButtons(d protocol.DeviceState, name string) []fyne.C
 			Title:       i18n.T("lost.ask", title),
 			HelpText:    i18n.T("lost.ask_help", name),
 			YesLabel:    i18n.T("lost.report"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		},
 			func() { h.Send(protocol.ReportDeviceLost.At(d.Person, d.ID).Call, s.onDeviceAction) })

@@ -149,7 +149,6 @@ func (p *mailPage) confirmTurningOff() {
 		Title:       i18n.T("mail.turn_off_ask"),
 		HelpText:    i18n.T("mail.turn_off_help"),
 		YesLabel:    i18n.T("mail.turn_off"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, func() {
 		p.settings.Load(p.host, protocol.SaveMailSettings.With(protocol.MailSettings{}), nil)

@@ -194,7 +194,6 @@ func (p *trustPage) openEntry(id string) {
 					Title:       i18n.T("trust.remove_ask", e.Name),
 					HelpText:    effect,
 					YesLabel:    i18n.T("trust.remove"),
-					NoLabel:     i18n.T("common.cancel"),
 					Destructive: true,
 				}, func() {
 					h.Back()

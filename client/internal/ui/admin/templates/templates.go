@@ -121,7 +121,6 @@ func (s *screen) confirmDeletion(t protocol.OfficialTemplate) {
 	ask := widget.Confirmation{
 		Title:       i18n.T("units.delete_ask", t.Name),
 		YesLabel:    i18n.T("common.delete"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
 	s.host.Confirm(ask, func() { s.host.Send(protocol.DeleteTemplate.At(t.ReportKind).Call, s.showResult) })

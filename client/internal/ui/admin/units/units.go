@@ -250,7 +250,6 @@ func (up *Pages) deleteButton(f *form.Form, what string, change func() org.Chang
 		Title:       i18n.T("units.delete_ask", what),
 		HelpText:    i18n.T("units.delete_help"),
 		YesLabel:    i18n.T("common.delete"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
 

@@ -87,7 +87,7 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 		return p.layout(
 			i18n.T("units.import"),
 			up.host.Back,
-			widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, up.host.Back), start),
+			widget.NewWrappingRow(theme.Gap, widget.NewCancelButton(up.host.Back), start),
 			widget.NewText(summary, widget.StyleStrong),
 			widget.NewText(help, widget.StyleSecondary),
 			t,

@@ -72,7 +72,6 @@ func ConfirmNewPIN(h *pane.Host, set func(pin string)) {
 		Title:    i18n.N("pins.ask", 1),
 		HelpText: i18n.T("desk.new_pin_help"),
 		YesLabel: i18n.T("pins.give"),
-		NoLabel:  i18n.T("common.cancel"),
 	}
 	h.Confirm(ask, func() { set(GeneratePIN()) })
 }

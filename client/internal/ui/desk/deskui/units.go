@@ -141,7 +141,6 @@ func LockButton(h *pane.Host, name string, locked bool, toggle func()) *widget.B
 			Title:       i18n.T("accounts.lock_ask", name),
 			HelpText:    i18n.T("accounts.lock_help"),
 			YesLabel:    i18n.T("accounts.lock"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		}, toggle)
 	}).WithIcon(icons.Lock)

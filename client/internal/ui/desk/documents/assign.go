@@ -242,7 +242,7 @@ func (x *fileAssignmentPage) buildFooter(uploadCount int) fyne.CanvasObject {
 	x.uploadButton = widget.NewButton("", widget.ButtonFilled, x.upload).WithIcon(icons.Upload).WithDoubleTapGuard()
 	x.uploadButton.SetLabel(i18n.N("desk.files_send", uploadCount))
 	x.uploadButton.SetEnabled(uploadCount > 0)
-	return widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, x.section.host.Back), x.uploadButton)
+	return widget.DialogButtons(widget.NewCancelButton(x.section.host.Back), x.uploadButton)
 }
 
 // rows returns a row for each listed file, with a drop-down of the agenda items.

@@ -186,7 +186,6 @@ func (d *Section) ConfirmRemove(item meeting.ItemID, id meeting.DocumentID) {
 		d.host.Confirm(widget.Confirmation{
 			Title:       i18n.T("desk.remove_document_ask", doc.Title),
 			YesLabel:    i18n.T("common.remove"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		}, func() { d.removeDocument(item, doc) })
 	}

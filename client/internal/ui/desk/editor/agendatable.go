@@ -205,7 +205,6 @@ func (ed *Editor) confirmRemoveRow(ids []string) {
 			Title:       i18n.T("desk.delete_item_ask", i.Number),
 			HelpText:    meetingedit.ItemTitle(i),
 			YesLabel:    i18n.T("desk.delete_item"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		},
 			func() { ed.Meeting.ShowCommandResult(ed.removeItem(i)) })

@@ -136,7 +136,7 @@ func (ed *Editor) openPastePage() {
 	p.text.OnChanged = p.parse
 	p.text.OnCancelled = ed.host.Back
 	p.text.OnSubmitted = func(string) { p.add() }
-	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, ed.host.Back), p.addButton}
+	buttons := []fyne.CanvasObject{widget.NewCancelButton(ed.host.Back), p.addButton}
 	p.page = pane.ActionLayout(i18n.T("desk.paste_agenda"), ed.host.Back, buttons,
 		widget.Column(0, p.problems.Object(), widget.NewText(i18n.T("desk.paste_agenda_help"), widget.StyleSecondary)), p.text, p.preview)
 	p.refreshPreview()

@@ -179,7 +179,6 @@ func (p Pages) IndependentLAN() *section.View {
 					Title:    label + "?",
 					HelpText: effect,
 					YesLabel: i18n.T("handling.lan_yes"),
-					NoLabel:  i18n.T("common.cancel"),
 				}, declare)
 			}), widget.NewButton(i18n.T("handling.register"), widget.ButtonTinted, p.OpenRegister).WithIcon(icons.List),
 			section.Button("server_status.check_again", icons.RefreshCw, r.Reload)))

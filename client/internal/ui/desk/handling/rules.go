@@ -110,7 +110,7 @@ func (p *rulesPage) build() fyne.CanvasObject {
 		objects = slices.Concat(objects, p.buildLimits(), []fyne.CanvasObject{widget.Divider()}, p.buildGrade())
 	}
 
-	footer := []fyne.CanvasObject{widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.Host.Back),
+	footer := []fyne.CanvasObject{widget.DialogButtons(widget.NewCancelButton(p.Host.Back),
 		widget.NewButton(saveLabel, widget.ButtonFilled, p.submit))}
 	if p.saveErr != nil {
 		failure := widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.saveErr), "", nil)
@@ -185,7 +185,6 @@ func (p *rulesPage) submit() {
 		Title:       i18n.T("handling.secret_ask"),
 		HelpText:    i18n.T("refusal.grade_is_final"),
 		YesLabel:    i18n.T("handling.secret_yes"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, save)
 }

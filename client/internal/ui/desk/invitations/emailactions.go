@@ -32,7 +32,6 @@ func (inv *Pages) confirmAndWithdrawInvitations() {
 		Title:       i18n.T("emails.withdraw_ask"),
 		HelpText:    i18n.T("emails.withdraw_help"),
 		YesLabel:    i18n.T("emails.withdraw"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	},
 		func() { inv.sendInvitationEmails(protocol.SendInvitations{Withdraw: true}) })

@@ -44,7 +44,6 @@ func (pp *Pages) confirmDeleteGroup(g admin.Group) {
 		Title:       i18n.T("groups.delete_ask", g.Name),
 		HelpText:    i18n.T("groups.delete_help"),
 		YesLabel:    i18n.T("common.delete"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	},
 		func() {

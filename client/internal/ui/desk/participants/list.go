@@ -247,7 +247,6 @@ func (l *listTab) confirmRemove(ids []string) {
 	l.host.Confirm(widget.Confirmation{
 		Title:       i18n.T("desk.remove_participant_ask", who),
 		YesLabel:    i18n.T("common.remove"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, func() {
 		l.meeting.ShowCommandResult(meetingedit.DoEach(l.meeting, people, "desk.did_people_remove", l.removeParticipant))

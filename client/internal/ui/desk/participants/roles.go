@@ -82,7 +82,6 @@ func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 		h.Confirm(widget.Confirmation{
 			Title:       i18n.T("desk.remove_participant_ask", p.Name),
 			YesLabel:    i18n.T("common.remove"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		},
 			func() {

@@ -213,7 +213,6 @@ func (pp *Pages) recordComing(row desk.InviteeResponseRow) {
 		Title:    i18n.T("rsvp.comes_in_person", row.Name),
 		HelpText: i18n.T("rsvp.comes_in_person_help", row.StandInName),
 		YesLabel: i18n.T("rsvp.coming"),
-		NoLabel:  i18n.T("common.cancel"),
 	}, record)
 }
 

@@ -93,7 +93,6 @@ func (v *takeoverPage) confirmTakeover(m desk.MeetingToTakeOver) {
 		Title:    i18n.T("takeover.ask", m.Title),
 		HelpText: help,
 		YesLabel: i18n.T("takeover.yes"),
-		NoLabel:  i18n.T("common.cancel"),
 	}, func() {
 		v.requestPending = true
 		v.Shell.Host.Send(session.Command(m.ID, meeting.TakeOver{}), func(err error) { v.showTakeoverResult(m, err) })

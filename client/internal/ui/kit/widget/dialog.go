@@ -1,10 +1,13 @@
 package widget
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 	fynewidget "fyne.io/fyne/v2/widget"
 
+	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
@@ -46,10 +49,11 @@ func (s *Dialog) WithFooter(buttons ...fyne.CanvasObject) *Dialog {
 
 // Confirmation is the content of a confirmation dialog. If Destructive is set, the Yes button is red.
 type Confirmation struct {
-	Title             string
-	HelpText          string // one sentence about the consequences; may be empty
-	YesLabel, NoLabel string // button labels
-	Destructive       bool
+	Title       string
+	HelpText    string // one sentence about the consequences; may be empty
+	YesLabel    string
+	NoLabel     string // "" means Cancel
+	Destructive bool
 }
 
 // NewConfirmDialog creates a confirmation dialog. onYes runs after the dialog closes. The Yes button ignores presses
@@ -69,7 +73,7 @@ func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 	}).WithDoubleTapGuard()
 
 	yes.SetLabel(q.YesLabel)
-	no := NewButton(q.NoLabel, ButtonTinted, s.dismiss)
+	no := NewButton(cmp.Or(q.NoLabel, i18n.T("common.cancel")), ButtonTinted, s.dismiss)
 
 	objects := []fyne.CanvasObject{NewText(q.Title, StyleHeading)}
 	if q.HelpText != "" {
@@ -80,6 +84,11 @@ func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 	s.footer = DialogButtons(no, yes)
 	s.ExtendBaseWidget(s)
 	return s
+}
+
+// NewCancelButton creates the button that leaves a form or a dialog without a change.
+func NewCancelButton(onTapped func()) *Button {
+	return NewButton(i18n.T("common.cancel"), ButtonTinted, onTapped)
 }
 
 // dialogGap is the gap between the texts and above the buttons, at 100 % scale.

@@ -25,7 +25,6 @@ func (v *page) confirm(titleKey, help, yesKey string, onYes func()) {
 		Title:    i18n.T(titleKey),
 		HelpText: help,
 		YesLabel: i18n.T(yesKey),
-		NoLabel:  i18n.T("common.cancel"),
 	}, onYes)
 }
 
@@ -235,7 +234,6 @@ func (v *memberPage) leave() {
 		Title:       i18n.T("consultation.leave_ask", v.model.member.Name),
 		HelpText:    i18n.T("consultation.leave_help"),
 		YesLabel:    i18n.T("consultation.leave"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
 

@@ -174,7 +174,7 @@ func (f *answerForm) buttons() []fyne.CanvasObject {
 	v := f.page
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("consultation.send_answer"), widget.ButtonFilled, f.send).WithIcon(icons.Send)}
 	if len(v.view.Answer.Ballots) > 0 || !v.view.AcceptsAnswers {
-		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+		buttons = slices.Insert(buttons, 0, fyne.CanvasObject(widget.NewCancelButton(func() {
 			f.change(func() {
 				f.draft.Discard()
 				v.form = nil

@@ -216,7 +216,6 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 			Title:       i18n.T("library.remove_ask", display.TruncateForPreview(d.Title)),
 			HelpText:    i18n.T("library.remove_help"),
 			YesLabel:    i18n.T("common.delete"),
-			NoLabel:     i18n.T("common.cancel"),
 			Destructive: true,
 		},
 			func() {

@@ -85,7 +85,6 @@ func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 				Title:       i18n.T(key) + "?",
 				HelpText:    i18n.T("task.calendar_old"),
 				YesLabel:    i18n.T(key),
-				NoLabel:     i18n.T("common.cancel"),
 				Destructive: true,
 			}, do)
 		}

@@ -224,7 +224,7 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 		objects = append(objects, f.attachments.Object())
 	}
 
-	return f.Shell.FormPage(f.scroll, objects, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, f.cancel),
+	return f.Shell.FormPage(f.scroll, objects, widget.NewCancelButton(f.cancel),
 		widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, f.send).WithIcon(icons.Send))
 }
 

@@ -95,7 +95,6 @@ func (v *document) run(a officialdocs.Action) {
 		Title:    i18n.T("issuing.check_result"),
 		HelpText: doubts,
 		YesLabel: i18n.T("issuing.continue_anyway"),
-		NoLabel:  i18n.T("common.cancel"),
 	}, take)
 }
 
@@ -212,7 +211,6 @@ func (v *document) beforeSubmitting(f func()) {
 		Title:    i18n.T("issuing.check_first"),
 		HelpText: help,
 		YesLabel: i18n.T("issuing.submit_anyway"),
-		NoLabel:  i18n.T("common.cancel"),
 	}, func() { v.afterSaving(f) })
 }
 
@@ -232,7 +230,6 @@ func (v *document) approve() {
 		Title:    i18n.T("issuing.approve_ask"),
 		HelpText: i18n.Join("\n\n", name, i18n.T("issuing.approve_help"), v.includedConclusionsText()),
 		YesLabel: i18n.T("issuing.approve"),
-		NoLabel:  i18n.T("common.cancel"),
 	}
 
 	v.Shell.Confirm(question, func() { v.Official.Approve(t, v.startRequest("issuing.busy")) })
@@ -335,7 +332,6 @@ func (v *document) confirmIssue(mail bool) {
 		Title:    i18n.T("issuing.issue_ask"),
 		HelpText: help,
 		YesLabel: label,
-		NoLabel:  i18n.T("common.cancel"),
 	},
 		func() { v.Official.Issue(t, mail, changed, v.startRequest("issuing.busy")) })
 }

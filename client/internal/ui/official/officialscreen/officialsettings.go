@@ -74,7 +74,6 @@ func (v *document) remove() {
 		Title:       i18n.T("issuing.remove_ask"),
 		HelpText:    v.Title(),
 		YesLabel:    i18n.T("issuing.remove"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
 

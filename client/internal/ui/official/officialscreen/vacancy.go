@@ -71,7 +71,6 @@ func (v *vacancyPage) confirm(p meeting.Participant) {
 		Title:    p.Name,
 		HelpText: i18n.T(vacancyTextKeys[v.vacancy.Role].effect),
 		YesLabel: i18n.T("issuing.vacancy_assign"),
-		NoLabel:  i18n.T("common.cancel"),
 	}
 
 	v.Shell.Confirm(question, func() {

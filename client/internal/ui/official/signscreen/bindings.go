@@ -83,7 +83,6 @@ func nextChange(b protocol.Binding) (widget.Confirmation, protocol.Request[proto
 		Title:    i18n.T("bindings.confirm_ask", b.HolderName),
 		HelpText: describeCertificate(c),
 		YesLabel: i18n.T("bindings.confirm"),
-		NoLabel:  i18n.T("common.cancel"),
 	}
 	if change.Revoked {
 		ask.Title = i18n.T("bindings.revoke_ask", b.HolderName)

@@ -167,7 +167,6 @@ func (ws *writingSpace) deleteBlankPage(to annotations.StrokeDestination, paper 
 	ws.shell.Confirm(widget.Confirmation{
 		Title:       i18n.T("ink.blank_remove_ask"),
 		YesLabel:    i18n.T("ink.note_delete"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, erase)
 }

@@ -77,7 +77,6 @@ func (s *sharedLayerActions) confirmClearAnnotations() {
 		Title:       i18n.T("ink.clear_ask"),
 		HelpText:    i18n.T("ink.clear_help"),
 		YesLabel:    i18n.T("ink.clear"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	},
 		func() {

@@ -248,7 +248,7 @@ func (e *noteEditor) editNote(n noteDraft) {
 		buttons = append(buttons, widget.NewButton(i18n.T("ink.note_delete"), widget.ButtonPlain, func() { saveAs("") }))
 	}
 
-	buttons = append(buttons, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, field.OnCancelled),
+	buttons = append(buttons, widget.NewCancelButton(field.OnCancelled),
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, done))
 	e.editor = widget.NewDialog(widget.Column(theme.Gap, field, widget.DialogButtons(buttons...)), 520)
 	e.editor.OnTappedOutside = done // a tap outside the dialog saves the note

@@ -204,7 +204,6 @@ func (v *seatingPage) menu() (out []widget.MenuItem) {
 		ask := widget.Confirmation{
 			Title:    i18n.T("seats.by_precedence_ask"),
 			YesLabel: i18n.T("seats.by_precedence"),
-			NoLabel:  i18n.T("common.cancel"),
 		}
 		out = append(out, widget.MenuItem{Icon: icons.Users, Label: ask.YesLabel, Run: func() {
 			v.Shell.Confirm(ask, func() { v.arrange(meeting.ArrangeSeats{Shape: s.Shape, ByPrecedence: true}) })
@@ -230,7 +229,6 @@ func (v *seatingPage) hallAction(labelKey string, icon icons.Name, plan seating.
 		Title:    i18n.JoinWithDots(i18n.T(labelKey), hall.Name),
 		HelpText: i18n.T("seats.hall_help"),
 		YesLabel: i18n.T("common.yes"),
-		NoLabel:  i18n.T("common.cancel"),
 	}
 
 	return []widget.MenuItem{{Icon: icon, Label: i18n.T(labelKey), Run: func() {

@@ -56,7 +56,6 @@ func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widg
 		Title:       i18n.T("chair.close_ask"),
 		HelpText:    help,
 		YesLabel:    i18n.T("chair.close_meeting"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
 }

@@ -213,7 +213,7 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 	}
 
 	field.OnSubmitted = func(string) { submit() }
-	foot := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+	foot := widget.DialogButtons(widget.NewCancelButton(func() {
 		typed.Discard()
 		s.closeTopPage()
 	}), widget.NewButton(labelKey, widget.ButtonFilled, submit))
@@ -279,7 +279,6 @@ func (s *Screen) confirmEndSitting() {
 		Title:    i18n.T("chair.end_sitting_ask"),
 		HelpText: i18n.T("chair.end_sitting_help"),
 		YesLabel: i18n.T("chair.end_sitting"),
-		NoLabel:  i18n.T("common.cancel"),
 	}
 
 	item, _ := s.currentItem()
@@ -330,7 +329,6 @@ func (s *Screen) pickNewChair() {
 			widget.Confirmation{
 				Title:    i18n.T("chair.hand_over_ask", s.view.ChairCandidates[at].Name),
 				YesLabel: i18n.T("chair.hand_over"),
-				NoLabel:  i18n.T("common.cancel"),
 			},
 			func() { s.closePagesAndShowResult(s.Chair.HandOverChair(s.meetingID, id)) },
 		)

@@ -100,7 +100,8 @@ func (s *Screen) confirmClosingVote(q widget.Confirmation, st chair.Step) {
 		return b
 	}
 
-	dialog.WithFooter(widget.NewButton(q.NoLabel, widget.ButtonPlain, dialog.Hide), button(q.YesLabel, widget.ButtonTinted, false),
+	cancel := widget.NewButton(cmp.Or(q.NoLabel, i18n.T("common.cancel")), widget.ButtonPlain, dialog.Hide)
+	dialog.WithFooter(cancel, button(q.YesLabel, widget.ButtonTinted, false),
 		button(i18n.T("vote.chair.close_and_announce"), widget.ButtonFilled, true))
 	dialog.ShowOn(s.Shell.Window.Canvas())
 }
@@ -138,7 +139,7 @@ func noQuorumConfirmation(q rollcall.Quorum) widget.Confirmation {
 }
 
 func (s *Screen) stepConfirmation(step chair.Step) widget.Confirmation {
-	q := widget.Confirmation{Title: nextStepButtonLabel(step) + "?", YesLabel: nextStepButtonLabel(step), NoLabel: i18n.T("common.cancel")}
+	q := widget.Confirmation{Title: nextStepButtonLabel(step) + "?", YesLabel: nextStepButtonLabel(step)}
 	switch step.Kind {
 	case chair.StepCloseMeeting:
 		return closeMeetingConfirmation(s.view.Items, s.view.Waiting.QuestionsElsewhere)

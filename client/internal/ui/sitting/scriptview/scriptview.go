@@ -169,7 +169,7 @@ func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()
 		}
 	}
 
-	footer := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+	footer := widget.DialogButtons(widget.NewCancelButton(func() {
 		draft.Discard()
 		p.closePage()
 	}),

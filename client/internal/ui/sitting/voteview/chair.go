@@ -512,7 +512,6 @@ func (c *ChairPanel) afterBodyWarning(vote votes.VoteRow, begin func(votes.VoteR
 		Title:    i18n.T("vote.chair.open_anyway"),
 		HelpText: display.BodyDoubt(vote.BodyDoubt),
 		YesLabel: i18n.T("vote.chair.open"),
-		NoLabel:  i18n.T("common.cancel"),
 	}
 
 	c.confirm(question, func() { begin(vote) })

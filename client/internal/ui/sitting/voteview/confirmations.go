@@ -15,7 +15,7 @@ import (
 // isNeeded is false unless the vote cannot be decided, is of no body, or is secret and a voter who is present has no connected
 // device.
 func openVoteConfirmation(vote votes.VoteRow) (q widget.Confirmation, isNeeded bool) {
-	q = widget.Confirmation{Title: i18n.T("vote.chair.open_anyway"), YesLabel: i18n.T("vote.chair.open"), NoLabel: i18n.T("common.cancel")}
+	q = widget.Confirmation{Title: i18n.T("vote.chair.open_anyway"), YesLabel: i18n.T("vote.chair.open")}
 	if !vote.CannotPassReason.Empty() {
 		q.HelpText = i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason))
 	}
@@ -65,7 +65,6 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 		Title:    i18n.T("vote.chair.close") + "?",
 		HelpText: help,
 		YesLabel: i18n.T("vote.chair.close"),
-		NoLabel:  i18n.T("common.cancel"),
 	}
 }
 

@@ -212,7 +212,6 @@ func (d *SecretaryPanel) confirmRemove(vote votes.VoteRow) {
 		Title:       i18n.T("vote.desk.remove_ask"),
 		HelpText:    vote.Question,
 		YesLabel:    i18n.T("common.delete"),
-		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	},
 		func() {

@@ -317,7 +317,7 @@ func (c *ChairPanel) askForReason(vote votes.VoteRow, title string, command func
 
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave
-	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+	buttons := widget.DialogButtons(widget.NewCancelButton(func() {
 		typed.Discard()
 		leave()
 	}), widget.NewButton(title, widget.ButtonDestructive, submit))

@@ -115,7 +115,7 @@ func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 		objects = append(objects, f.reasonField)
 	}
 
-	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+	buttons := widget.DialogButtons(widget.NewCancelButton(func() {
 		f.draft.Discard()
 		f.closeForm()
 	}), widget.NewButton(i18n.T(yes), widget.ButtonFilled, f.save))

@@ -89,7 +89,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 
 	v.storeDraftWhenFieldsChange(v.questionField, v.seatCountField, v.pageNumberField)
 	v.rebuild()
-	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
+	buttons := widget.DialogButtons(widget.NewCancelButton(func() {
 		v.deleteDraft()
 		v.closeForm()
 	}), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))

@@ -50,7 +50,6 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 				Title:    i18n.T("vote.for.ask", voter.Name, translatePhrase(choice.Label)),
 				HelpText: i18n.T("vote.for.help"),
 				YesLabel: i18n.T("vote.for.yes"),
-				NoLabel:  i18n.T("common.cancel"),
 			}, send)
 		}))
 	}
