@@ -265,7 +265,7 @@ func (f *frame) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	t := f.form.Thickness()
 	switch {
 	case !bar.Visible():
-		render.Place(pages, 0, 0, size.Width, size.Height)
+		render.Fill(pages, size)
 	case f.form == pane.NavigationBottomBar:
 		render.Place(pages, 0, 0, size.Width, size.Height-t)
 		render.Place(bar, 0, size.Height-t, size.Width, t)

@@ -64,7 +64,7 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(v.currentUser.Name, widget.StyleHeading),
 			widget.NewText(
 				display.JoinWithDots(v.currentUser.FullPosition(), v.roomName),
-				widget.StyleSecondary.Colored(theme.SecondaryTextColor),
+				widget.StyleSecondary,
 			))
 	}
 

@@ -118,7 +118,7 @@ func (j *joinPage) drawRooms() []fyne.CanvasObject {
 		return []fyne.CanvasObject{widget.EmptyState(icons.WifiOff, i18n.T("join.none"), i18n.T("join.none_help"), nil)}
 	}
 
-	out := []fyne.CanvasObject{widget.NewText(i18n.T("join.found"), widget.StyleSecondary.Colored(theme.SecondaryTextColor))}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("join.found"), widget.StyleSecondary)}
 	names := map[string]int{}
 	for _, r := range j.roomsView.Rooms {
 		names[r.Name]++

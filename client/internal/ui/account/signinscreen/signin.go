@@ -241,7 +241,7 @@ func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
 		widget.NewPanel(widget.NewText(v.signInView.KeyCode, widget.StyleTitle.Centered())),
 		same,
 		differs,
-		widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.SecondaryTextColor)),
+		widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary),
 	}
 
 	return pane.FillScrollWithColumn(v.scroll, 560, objects...)
@@ -268,7 +268,7 @@ func (v *signInPage) drawNameList() fyne.CanvasObject {
 
 	head := []fyne.CanvasObject{
 		widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle),
-		widget.NewText(v.signInView.RoomName, widget.StyleSecondary.Colored(theme.SecondaryTextColor)),
+		widget.NewText(v.signInView.RoomName, widget.StyleSecondary),
 	}
 	head = append(head, v.errorBanner()...)
 	head = append(head, v.searchField)

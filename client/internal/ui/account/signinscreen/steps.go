@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/discovery"
@@ -109,7 +108,7 @@ func refusalBanner(code string, isPassword bool) []fyne.CanvasObject {
 }
 
 func secondaryText(s string) fyne.CanvasObject {
-	return widget.NewText(s, widget.StyleSecondary.Colored(theme.SecondaryTextColor))
+	return widget.NewText(s, widget.StyleSecondary)
 }
 
 // drawNameField asks for the user's name, in a room that hides its names from this device.

@@ -245,9 +245,9 @@ func (l splitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 
 	switch width := theme.Scaled(listWidth); {
 	case list.Hidden:
-		render.Place(page, 0, 0, size.Width, size.Height)
+		render.Fill(page, size)
 	case page.Hidden:
-		render.Place(list, 0, 0, size.Width, size.Height)
+		render.Fill(list, size)
 	default:
 		render.Place(list, 0, 0, width, size.Height)
 		render.Place(page, width+1, 0, size.Width-width-1, size.Height)

@@ -242,8 +242,8 @@ func (e *entry) HeightFor(width float32) float32 {
 func (e *entry) CreateRenderer() fyne.WidgetRenderer {
 	box, ring := render.NewRect(), render.NewRect()
 	layout := func(size fyne.Size) {
-		render.Place(box, 0, 0, size.Width, size.Height)
-		render.Place(e.content, 0, 0, size.Width, size.Height)
+		render.Fill(box, size)
+		render.Fill(e.content, size)
 		widget.PlaceFocusRing(ring, size)
 	}
 

@@ -59,7 +59,7 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 	}
 
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		x := float32(0)
 		for i, s := range b.segments {
 			w := float32(0)

@@ -126,7 +126,7 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 
 	objects = append(objects, dividers...)
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		widths := c.segmentWidths(size.Width)
 		n := c.columnCount(size.Width)
 		x, y := float32(0), float32(0)

@@ -250,7 +250,7 @@ func (r *MenuRow) CreateRenderer() fyne.WidgetRenderer {
 		side := theme.Scaled(20)
 		width := size.Width - theme.Scaled(menuTextLeft+8)
 		height := widget.HeightFor(r.texts, width)
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		render.Place(mark, theme.Scaled(10), (size.Height-side)/2, side, side)
 		render.Place(r.texts, theme.Scaled(menuTextLeft), (size.Height-height)/2, width, height)
 	}

@@ -150,7 +150,7 @@ func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
 
 	layout := func(size fyne.Size) {
 		render.Place(background, 2, 2, size.Width-4, size.Height-4)
-		render.Place(ring, 0, 0, size.Width, size.Height)
+		render.Fill(ring, size)
 		h := word.HeightFor(size.Width)
 		render.Place(word, 0, (size.Height-h)/2, size.Width, h)
 	}

@@ -47,7 +47,7 @@ func (b *PickerButton) CreateRenderer() fyne.WidgetRenderer {
 	icon := render.NewIconRaster()
 	layout := func(size fyne.Size) {
 		side := theme.Scaled(theme.IconSize)
-		render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
+		render.PlaceCentered(icon, size, side)
 	}
 	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.ControlSize()) }
 	return render.NewRenderer(b, layout, minSize, func() { icon.Set(b.icon, theme.AccentColor) }, icon.Raster)

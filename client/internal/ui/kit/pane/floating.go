@@ -21,7 +21,7 @@ type floatingLayout struct {
 }
 
 func (l floatingLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	render.Place(objects[0], 0, 0, size.Width, size.Height)
+	render.Fill(objects[0], size)
 	w := l.toolbar.MinSize().Width
 	if b, ok := l.toolbar.(*widget.Button); ok {
 		w = min(b.NaturalWidth(), size.Width-theme.Scaled(8))

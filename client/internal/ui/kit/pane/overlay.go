@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -45,8 +46,7 @@ func (bottomOverlayLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 }
 
 func (bottomOverlayLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	objects[0].Move(fyne.NewPos(0, 0))
-	objects[0].Resize(size)
+	render.Fill(objects[0], size)
 	const widest = 480
 	gap := theme.Scaled(8)
 	bar := objects[1]

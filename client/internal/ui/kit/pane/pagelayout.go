@@ -3,6 +3,7 @@ package pane
 import (
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 )
@@ -17,8 +18,7 @@ func (FillLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(2
 // Layout implements fyne.Layout.
 func (FillLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	for _, o := range objects {
-		o.Move(fyne.NewPos(0, 0))
-		o.Resize(size)
+		render.Fill(o, size)
 	}
 }
 

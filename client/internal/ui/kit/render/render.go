@@ -67,6 +67,22 @@ func Place(o fyne.CanvasObject, x, y, w, h float32) {
 	o.Resize(fyne.NewSize(w, h))
 }
 
+// Fill makes an object cover its parent, which has the given size.
+func Fill(o fyne.CanvasObject, size fyne.Size) { Place(o, 0, 0, size.Width, size.Height) }
+
+// PlaceCentered makes an object a square in the middle of its parent, which has the given size.
+func PlaceCentered(o fyne.CanvasObject, size fyne.Size, side float32) {
+	Place(o, (size.Width-side)/2, (size.Height-side)/2, side, side)
+}
+
+// FastScaleMode returns a scale mode in which the GPU stretches images. Not all Fyne drivers support the smooth variant.
+func FastScaleMode() canvas.ImageScale {
+	if d := fyne.CurrentDevice(); d.IsMobile() || d.IsBrowser() {
+		return canvas.ImageScalePixels
+	}
+	return canvas.ImageScaleFastest
+}
+
 // IconRaster is an icon rasterised at its exact pixel size in a theme colour.
 type IconRaster struct {
 	*canvas.Raster

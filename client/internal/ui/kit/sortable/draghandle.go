@@ -98,10 +98,10 @@ func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
 	icon := render.NewIconRaster()
 
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		widget.PlaceFocusRing(ring, size)
 		side := theme.Scaled(theme.IconSize)
-		render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
+		render.PlaceCentered(icon, size, side)
 	}
 
 	refresh := func() {

@@ -238,7 +238,7 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 	subtitle := NewText(b.subtitle, Style{})
 
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		PlaceFocusRing(ring, size)
 
 		m := b.metrics(b.shape)

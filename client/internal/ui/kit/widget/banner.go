@@ -120,7 +120,7 @@ func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
 		p := b.measure(size.Width)
 		pad := theme.Scaled(16)
 		side := theme.Scaled(theme.IconSize)
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 
 		top := (size.Height - p.textHeight) / 2
 		if p.actionIsBelowText {

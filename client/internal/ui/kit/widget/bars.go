@@ -230,8 +230,8 @@ func (p *Panel) HeightFor(width float32) float32 { return HeightFor(p.content, w
 func (p *Panel) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
-		render.Place(p.content, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
+		render.Fill(p.content, size)
 	}
 	refresh := func() { render.StyleRect(background, p.fill, p.border, 1, p.radius) }
 	return render.NewRenderer(p, layout, func() fyne.Size { return p.content.MinSize() }, refresh, background, p.content)

@@ -228,7 +228,7 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 	b.labelText = NewText(b.label, b.style())
 
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		PlaceFocusRing(ring, size)
 		iconWidth := b.iconWidthForButtonWidth(size.Width)
 		icon.Hidden = iconWidth == 0

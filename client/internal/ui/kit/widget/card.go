@@ -295,7 +295,7 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 
 	d.OnLayout = func(size fyne.Size) {
 		p := c.measure(size.Width)
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		render.Place(ring, 0, 0, size.Width, size.Height-1) // inside, or the next row would cover it
 
 		middle := size.Height / 2

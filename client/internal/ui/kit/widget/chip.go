@@ -140,7 +140,7 @@ func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
 	words := NewText(c.text, c.style())
 
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		pad := theme.Scaled(chipPadding)
 		side := theme.Scaled(chipIconSize)
 		render.Place(icon, pad, (size.Height-side)/2, side, side)

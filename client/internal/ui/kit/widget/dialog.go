@@ -244,7 +244,7 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 	scrim := canvas.NewRectangle(nil)
 	panel := render.NewRect()
 	layout := func(size fyne.Size) {
-		render.Place(scrim, 0, 0, size.Width, size.Height)
+		render.Fill(scrim, size)
 		x, y, w, h := s.panelBounds(size)
 		render.Place(panel, x, y, w, h)
 		pad := s.padding(size)

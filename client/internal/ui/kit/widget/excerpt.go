@@ -127,7 +127,7 @@ func (e *ExcerptRow) CreateRenderer() fyne.WidgetRenderer {
 	d := &render.Renderer{Size: e.Size}
 
 	d.OnLayout = func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		PlaceFocusRing(ring, size)
 		if available := e.textWidth(size.Width); e.lines == nil || available != e.width || e.fontSize != theme.Size(theme.BodyTextSize) {
 			e.lines = e.wrapLines(available)

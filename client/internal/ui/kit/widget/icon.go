@@ -34,7 +34,7 @@ func (i *Icon) Set(name icons.Name, c fyne.ThemeColorName) {
 func (i *Icon) CreateRenderer() fyne.WidgetRenderer {
 	layout := func(size fyne.Size) {
 		side := min(size.Width, size.Height)
-		render.Place(i.raster, (size.Width-side)/2, (size.Height-side)/2, side, side)
+		render.PlaceCentered(i.raster, size, side)
 	}
 	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(i.sideLength)) }
 	return render.NewRenderer(i, layout, minSize, func() {}, i.raster.Raster)

@@ -217,14 +217,14 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 	word := NewText(b.label, b.style())
 
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		PlaceFocusRing(ring, size)
 
 		side := theme.Scaled(theme.IconSize)
 		w := b.style().Measure(b.label)
 		switch {
 		case b.label == "":
-			render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
+			render.PlaceCentered(icon, size, side)
 		case b.labelBesideIcon:
 			render.Place(icon, theme.Scaled(12), (size.Height-side)/2, side, side)
 			wide := b.labelWidth(size.Width)

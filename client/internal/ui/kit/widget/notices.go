@@ -67,7 +67,7 @@ func (f *Floating) CreateRenderer() fyne.WidgetRenderer {
 	d.OnLayout = func(size fyne.Size) {
 		f.content.setScrollable(size.Width > 0 && size.Height < f.content.height(size.Width)-0.5)
 		d.Children = f.Parts()
-		render.Place(d.Children[0], 0, 0, size.Width, size.Height)
+		render.Fill(d.Children[0], size)
 	}
 	return d.Init()
 }

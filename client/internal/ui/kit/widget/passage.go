@@ -74,7 +74,7 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 		side := theme.Scaled(passagePadX)
 		text, note := p.heights(size.Width)
 		y := (size.Height - text - note) / 2
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		render.Place(bar, 0, theme.Scaled(4), theme.Scaled(4), size.Height-2*theme.Scaled(4))
 		PlaceFocusRing(ring, size)
 		render.Place(p.text, side, y, size.Width-2*side, text)

@@ -51,7 +51,7 @@ func (b *ProgressBar) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	part := render.NewRect()
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		render.Place(part, 0, 0, size.Width*b.fraction, size.Height)
 	}
 
@@ -175,7 +175,7 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	icon := render.NewIconRaster()
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		p := r.measure(size.Width)
 		side := theme.Scaled(28)
 		middle := size.Height / 2

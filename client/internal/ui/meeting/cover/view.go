@@ -60,8 +60,8 @@ func (v *view) CreateRenderer() fyne.WidgetRenderer {
 	layout := func(fyne.Size) {
 		size := pageSize()
 		side := icon.MinSize().Width
-		render.Place(frame, 0, 0, size.Width, size.Height)
-		render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
+		render.Fill(frame, size)
+		render.PlaceCentered(icon, size, side)
 		render.Place(v.picture, inset, inset, size.Width-2*inset, size.Height-2*inset)
 		render.Place(v.caption, 0, size.Height, size.Width, minSize().Height-size.Height)
 		widget.PlaceFocusRing(ring, size)

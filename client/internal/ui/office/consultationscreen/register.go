@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
@@ -37,7 +36,7 @@ func heading(text string) fyne.CanvasObject {
 }
 
 func secondaryText(text string) fyne.CanvasObject {
-	return widget.NewText(text, widget.StyleSecondary.Colored(theme.SecondaryTextColor))
+	return widget.NewText(text, widget.StyleSecondary)
 }
 
 // Card shows a consultation in a list, and leads to it.

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"phonghop/client/internal/ui/kit/mainthread"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/reader/pageview"
 	"phonghop/shared/domain/ink"
 )
@@ -231,7 +232,7 @@ func (tl *tile) show(in *fyne.Container, rotate func(*image.RGBA) *image.RGBA) {
 	whole := rotate(&image.RGBA{Pix: tl.pixels.Pix, Stride: tl.pixels.Stride, Rect: r.Sub(r.Min)})
 	if tl.canvasImage == nil {
 		tl.canvasImage = canvas.NewImageFromImage(whole)
-		tl.canvasImage.ScaleMode = fastScaleMode()
+		tl.canvasImage.ScaleMode = render.FastScaleMode()
 		in.Objects = append(in.Objects, tl.canvasImage)
 	}
 
@@ -257,14 +258,6 @@ func (tl *tile) discard() {
 		tl.canvasImage.Hidden = true
 		canvas.Refresh(tl.canvasImage)
 	}
-}
-
-// fastScaleMode returns a scale mode in which the GPU stretches images, where the driver supports it.
-func fastScaleMode() canvas.ImageScale {
-	if d := fyne.CurrentDevice(); d.IsMobile() || d.IsBrowser() {
-		return canvas.ImageScalePixels
-	}
-	return canvas.ImageScaleFastest
 }
 
 // onTile receives a tile from the rasterizer.

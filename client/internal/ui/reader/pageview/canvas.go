@@ -72,7 +72,7 @@ func (c *pageCanvas) build(below fyne.CanvasObject, above []fyne.CanvasObject, o
 	c.background = render.NewRect()
 	c.preview = &canvas.Image{}
 	c.fullResolutionImage = &canvas.Image{}
-	c.preview.ScaleMode = previewScaleMode()
+	c.preview.ScaleMode = render.FastScaleMode()
 	c.loadingText = widget.NewText(i18n.T("reader.loading"), widget.StyleSecondary.Centered().Colored(theme.TextOnPage))
 	retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, onRetry).WithIcon(icons.RefreshCw)
 
@@ -99,22 +99,13 @@ func (c *pageCanvas) build(below fyne.CanvasObject, above []fyne.CanvasObject, o
 	return c.clip
 }
 
-// previewScaleMode returns a scale mode in which the GPU stretches the preview. Not all Fyne drivers support the
-// smooth variant.
-func previewScaleMode() canvas.ImageScale {
-	if d := fyne.CurrentDevice(); d.IsMobile() || d.IsBrowser() {
-		return canvas.ImageScalePixels
-	}
-	return canvas.ImageScaleFastest
-}
-
 func (c *pageCanvas) isBuilt() bool { return c.clip != nil }
 
 // rootObject returns the result of build.
 func (c *pageCanvas) rootObject() fyne.CanvasObject { return c.clip }
 
 func (c *pageCanvas) setCanvasSize(size fyne.Size) {
-	render.Place(c.clip, 0, 0, size.Width, size.Height)
+	render.Fill(c.clip, size)
 }
 
 func (c *pageCanvas) hideCanvas()          { c.clip.Hide() }

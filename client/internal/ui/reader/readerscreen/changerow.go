@@ -129,7 +129,7 @@ func (r *row) CreateRenderer() fyne.WidgetRenderer {
 	d := &render.Renderer{Size: r.Size, Children: []fyne.CanvasObject{background, ring, r.place}}
 
 	d.OnLayout = func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		widget.PlaceFocusRing(ring, size)
 		if pad := theme.Scaled(rowPadding); size.Width != drawnWidth {
 			render.Place(r.place, pad, pad, size.Width-2*pad, r.place.HeightFor(size.Width-2*pad))

@@ -198,7 +198,7 @@ func (b *WaitingBar) CreateRenderer() fyne.WidgetRenderer {
 	}
 
 	layout := func(size fyne.Size) {
-		render.Place(background, 0, 0, size.Width, size.Height)
+		render.Fill(background, size)
 		widget.PlaceFocusRing(ring, size)
 		d, cells := b.fit(size.Width)
 

@@ -295,7 +295,7 @@ func (p *Page) Draw() fyne.CanvasObject {
 func (p *Page) drawCurrentItem() fyne.CanvasObject {
 	switch v := p.projectorView; {
 	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
-		top := widget.WithPadding(28, 10, widget.NewText(v.Title, widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
+		top := widget.WithPadding(28, 10, widget.NewText(v.Title, widget.StyleSecondary))
 		return widget.NewTopMiddleBottomLayout(top, voteview.NewSlide(*v.Vote, p.slideIndex(), p.voteTime), p.footer())
 	case v.Page == 0 && len(v.Questions) > 0:
 		return p.questionsCard()
@@ -372,7 +372,7 @@ func (p *Page) header() fyne.CanvasObject {
 
 	titles := []fyne.CanvasObject{}
 	if utf8.RuneCountInString(v.Title)+utf8.RuneCountInString(item) <= maxOneLineTitleRunes {
-		titles = append(titles, widget.NewText(v.Title+"  ·", widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
+		titles = append(titles, widget.NewText(v.Title+"  ·", widget.StyleSecondary))
 	}
 
 	style := widget.StyleCardTitle

@@ -85,7 +85,7 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int, timeLe
 		if v.Result.BallotListDigest != "" {
 			objects = append(objects, widget.NewText(
 				i18n.T("vote.digest", shortDigest(v.Result.BallotListDigest)),
-				widget.StyleSecondary.Colored(theme.SecondaryTextColor),
+				widget.StyleSecondary,
 			))
 		}
 	case v.State == meeting.QuestionDisplayed:
