@@ -33,7 +33,7 @@ func RoundDownloadProgress(docs []agenda.DocumentRow) []agenda.DocumentRow {
 
 // ItemTitle returns the title of an item, or a neutral placeholder if the title is hidden from the user.
 func ItemTitle(i agenda.ItemRow) string {
-	if i.Title == "" {
+	if i.Title == "" && i.TitleTranslationKey != "" {
 		return i18n.T(i.TitleTranslationKey)
 	}
 	return i.Title

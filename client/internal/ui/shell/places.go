@@ -145,8 +145,19 @@ func (s *Shell) Header(h widget.PageHeader) fyne.CanvasObject {
 	return h.Build(s.Window.Canvas())
 }
 
+// ColumnPage lays out a page with a title above a scrolling column, which is at most width wide.
+func (s *Shell) ColumnPage(title string, scroll *widget.Scroll, width float32, objects ...fyne.CanvasObject) fyne.CanvasObject {
+	header := s.Header(widget.PageHeader{Title: title})
+	return widget.NewTopMiddleBottomLayout(header, pane.FillScrollWithColumn(scroll, width, objects...), nil)
+}
+
 // IsCompact reports whether the window is too narrow for a rail. The top view is drawn again when this changes.
 func (s *Shell) IsCompact() bool { return s.navigationForm() == pane.NavigationBottomBar }
+
+// IsWiderThan reports whether the window has at least the given width, which is stated for 100 % scale.
+func (s *Shell) IsWiderThan(width float32) bool {
+	return s.Window.Canvas().Size().Width >= theme.Scaled(width)
+}
 
 func (s *Shell) navigationForm() pane.NavigationForm {
 	return pane.NavigationFormFor(s.Window.Canvas().Size().Width, s.prefs.Mouse)

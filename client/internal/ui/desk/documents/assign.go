@@ -11,7 +11,7 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/desk/filematch"
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -362,7 +362,7 @@ func agendaItemSummaries(v desk.MeetingEditorView) []agendaItemSummary {
 		out[n] = agendaItemSummary{
 			id:            i.ID,
 			number:        i.Number,
-			title:         meetingedit.ItemTitle(i),
+			title:         display.ItemTitle(i),
 			userMayRead:   i.CanReadDocuments,
 			documentCount: len(i.Documents),
 		}

@@ -13,7 +13,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/desk/deskui"
-	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
@@ -178,6 +178,6 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 		return err
 	}
 
-	f.Open(i18n.T("approving.ask"), i18n.T("common.done"), widget.NewText(meetingedit.ItemTitle(i), widget.StyleHeading),
+	f.Open(i18n.T("approving.ask"), i18n.T("common.done"), widget.NewText(display.ItemTitle(i), widget.StyleHeading),
 		who.Field, until.Field, widget.NewText(i18n.T("approving.help"), widget.StyleSecondary))
 }

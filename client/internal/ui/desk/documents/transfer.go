@@ -5,6 +5,7 @@ import (
 
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/sortable"
@@ -33,7 +34,7 @@ func (d *Section) chooseOtherItem(from meeting.ItemID, doc agenda.DocumentRow) {
 			continue
 		}
 
-		data := widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), ClampsTitle: true}
+		data := widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: display.ItemTitle(i), ClampsTitle: true}
 		if source.Restricted {
 			data.Subtitle = i18n.T("desk.move_widens")
 		}

@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/desk/documents"
-	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/table"
@@ -51,7 +50,7 @@ func (a *agendaView) buildRows() (rows []table.Row, itemRows []int) {
 }
 
 func (a *agendaView) itemCells(i agenda.ItemRow) []table.Cell {
-	title := table.Cell{Text: meetingedit.ItemTitle(i)}
+	title := table.Cell{Text: display.ItemTitle(i)}
 	note := a.documents.MissingCell(i)
 	if i.Restricted {
 		title.Icon = icons.Lock
@@ -203,7 +202,7 @@ func (ed *Editor) confirmRemoveRow(ids []string) {
 	case ids[0] == string(itemID) && i.CanReadDocuments && ed.Meeting.View.Phase == meeting.Draft:
 		ed.host.Confirm(widget.Confirmation{
 			Title:       i18n.T("desk.delete_item_ask", i.Number),
-			HelpText:    meetingedit.ItemTitle(i),
+			HelpText:    display.ItemTitle(i),
 			YesLabel:    i18n.T("desk.delete_item"),
 			Destructive: true,
 		},

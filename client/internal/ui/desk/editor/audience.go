@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
@@ -91,7 +92,7 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 		page.Object.Refresh()
 	})
 
-	p.Header = widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
+	p.Header = widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), display.ItemTitle(i)), widget.StyleHeading)
 	page = p.Page(title, h.Back, widget.Column(8, failure.Object(), done), i18n.T("desk.nobody_yet"))
 	h.Stack.Push(page)
 }

@@ -12,7 +12,7 @@ import (
 	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/desk/documents"
-	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -67,7 +67,7 @@ func (a *agendaView) buildDetails(m detailsModel) []fyne.CanvasObject {
 	}
 
 	objects := []fyne.CanvasObject{widget.Column(0, a.detailsHeading(i18n.T("agenda.item", i.Number), string(i.ID)),
-		widget.NewText(meetingedit.ItemTitle(i), widget.StyleSecondary))}
+		widget.NewText(display.ItemTitle(i), widget.StyleSecondary))}
 	if !i.CanReadDocuments {
 		return append(objects, deskui.TextLineWithIcon(icons.Lock, i18n.T("desk.not_for_you")))
 	}

@@ -56,14 +56,6 @@ func (m *Session) RefuseSending() bool {
 	return m.isSendRefused
 }
 
-// ItemTitle returns the title of an item, or the translated placeholder if the user may not read it.
-func ItemTitle(i agenda.ItemRow) string {
-	if i.Title == "" && i.TitleTranslationKey != "" {
-		return i18n.T(i.TitleTranslationKey)
-	}
-	return i.Title
-}
-
 // FindItem returns an agenda item and whether it exists.
 func (m *Session) FindItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 	i := slices.IndexFunc(m.View.Items, func(i agenda.ItemRow) bool { return i.ID == id })

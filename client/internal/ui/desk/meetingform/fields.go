@@ -147,11 +147,16 @@ func (x *meetingFields) readFormValues() (desk.MeetingForm, bool) {
 
 // readSchedule is like readFormValues, for only the place and the time.
 func (x *meetingFields) readSchedule() (desk.MeetingForm, bool) {
-	from, to, field, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
+	from, to, field, message := x.timeRange()
 	if message != "" {
 		x.form.ShowFieldError(map[string]*form.Input{"day": x.firstDay, "from": x.startTime, "to": x.endTime}[field], message)
 	}
 	return desk.MeetingForm{Place: x.place.Value(), Starts: from, Ends: to}, message == ""
+}
+
+// timeRange returns the result of parseTimeRange for the form's fields.
+func (x *meetingFields) timeRange() (from, to time.Time, field, message string) {
+	return parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
 }
 
 // parseTimeRange combines two date texts and two time-of-day texts into a start and an end. Each text must be valid or
@@ -216,7 +221,7 @@ func (x *meetingFields) readValidValues(base desk.MeetingForm) desk.MeetingForm 
 		}
 	}
 
-	from, to, _, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
+	from, to, _, message := x.timeRange()
 	if message == "" {
 		m.Starts = from
 		m.Ends = to

@@ -95,7 +95,7 @@ func conflictBanners(conflicts []desk.ScheduleConflict) (out []fyne.CanvasObject
 // desk.MeetingService.ScheduleConflicts. Call the returned function when the models change.
 func (x *meetingFields) watchConflicts(mf *Forms, meetingID, chairsFromID string) (update func()) {
 	update = func() {
-		starts, ends, _, _ := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
+		starts, ends, _, _ := x.timeRange()
 		conflicts := mf.env.MeetingAdmin.ScheduleConflicts(meetingID, chairsFromID, desk.MeetingForm{
 			Place:  x.place.Value(),
 			Starts: starts,

@@ -399,11 +399,7 @@ func (v *organizationUnitPicker) Draw() fyne.CanvasObject {
 		objects = append(objects, v.row(unit, unit))
 	}
 
-	return widget.NewTopMiddleBottomLayout(
-		v.page.Shell.Header(widget.PageHeader{Title: i18n.T("search_meetings.unit")}),
-		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...),
-		nil,
-	)
+	return v.page.Shell.ColumnPage(i18n.T("search_meetings.unit"), v.scroll, pane.ListWidth, objects...)
 }
 
 func (v *organizationUnitPicker) row(caption, unit string) fyne.CanvasObject {

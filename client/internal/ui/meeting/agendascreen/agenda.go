@@ -16,7 +16,6 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/notescreen"
 	"phonghop/client/internal/ui/shell"
@@ -96,12 +95,8 @@ func (v *Page) Back() bool {
 }
 
 func (v *Page) hasStepBack() bool {
-	itemHidesList := v.showsItem && !v.isWiderThan(minSplitWidth)
+	itemHidesList := v.showsItem && !v.Shell.IsWiderThan(minSplitWidth)
 	return itemHidesList || (v.tab != TabAgenda && v.Shell.IsCompact())
-}
-
-func (v *Page) isWiderThan(width float32) bool {
-	return v.Shell.Window.Canvas().Size().Width >= theme.Scaled(width)
 }
 
 // pageModel is the model of a Page, unless a tab of the desk is shown. Those tabs redraw themselves, so only the frame is left.
@@ -230,7 +225,7 @@ func (v *Page) SelectedItem() agenda.ItemRow {
 func (v *Page) selectItem(id meeting.ItemID) {
 	v.tab = TabAgenda
 	v.chosenItem = id
-	v.showsItem = !v.isWiderThan(minSplitWidth)
+	v.showsItem = !v.Shell.IsWiderThan(minSplitWidth)
 	v.scroll.ScrollToTop()
 	if id == v.view.CurrentItem && !v.showsItem {
 		v.chosenItem = ""
@@ -244,8 +239,7 @@ func (v *Page) Title() string { return display.JoinWithDots(v.roleLabel(), v.vie
 // Draw implements pane.View.
 func (v *Page) Draw() fyne.CanvasObject {
 	if !v.view.Exists {
-		return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: i18n.T("meetings.title")}),
-			pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildLoadingPlaceholder()...), nil)
+		return v.Shell.ColumnPage(i18n.T("meetings.title"), v.scroll, pane.ListWidth, v.buildLoadingPlaceholder()...)
 	}
 	v.followButton = nil
 	header, footer := v.buildBars()
@@ -261,7 +255,7 @@ func (v *Page) buildBody() fyne.CanvasObject {
 		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.section.Draw()...)
 	case len(v.view.Items) == 0:
 		return v.buildList()
-	case v.isWiderThan(minSplitWidth):
+	case v.Shell.IsWiderThan(minSplitWidth):
 		return container.New(splitLayout{}, v.buildList(), widget.Divider(), v.buildItem())
 	case v.showsItem:
 		return v.buildItem()

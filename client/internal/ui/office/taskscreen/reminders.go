@@ -103,9 +103,5 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 	}
 
 	objects = append(objects, widget.NewText(i18n.T("task.remind.when"), widget.StyleSecondary))
-	return widget.NewTopMiddleBottomLayout(
-		env.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...),
-		nil,
-	)
+	return env.Shell.ColumnPage(v.Title(), v.scroll, pane.ListWidth, objects...)
 }

@@ -58,11 +58,7 @@ func (v *vacancyPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewCard(card, func() { v.confirm(p) }))
 	}
 
-	return widget.NewTopMiddleBottomLayout(
-		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...),
-		nil,
-	)
+	return v.Shell.ColumnPage(v.Title(), v.scroll, pane.ListWidth, objects...)
 }
 
 // confirm asks first, because a closed meeting does not allow taking a role away.

@@ -59,8 +59,7 @@ func (v *bindingsPage) Draw() fyne.CanvasObject {
 			widget.NewWrappingRow(theme.Gap, change))))
 	}
 
-	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
+	return v.Shell.ColumnPage(v.Title(), v.scroll, pane.ListWidth, objects...)
 }
 
 func describeCertificate(c roster.Certificate) string {

@@ -66,7 +66,7 @@ func (p *panes) isPortrait() bool {
 
 func (p *panes) showsBoth() bool {
 	const minWidth = 720 // at 100 % scale
-	return p.env.Shell.Window.Canvas().Size().Width >= theme.Scaled(minWidth)
+	return p.env.Shell.IsWiderThan(minWidth)
 }
 
 func (p *panes) Model() any {

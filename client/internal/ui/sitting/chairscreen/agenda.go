@@ -5,6 +5,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -27,7 +28,7 @@ func newAgendaRow(i agenda.ItemRow) agendaRow {
 	r := agendaRow{
 		ID:         i.ID,
 		Number:     i.Number,
-		Title:      itemTitle(i),
+		Title:      display.ItemTitle(i),
 		IsCurrent:  i.IsCurrent,
 		IsDone:     i.State == meeting.Done,
 		Restricted: i.Restricted,

@@ -102,14 +102,6 @@ func (s *Screen) timeAndPlaceText() string {
 	return out + v.Place
 }
 
-// itemTitle returns the title of an item, or a placeholder if the title is hidden from the user.
-func itemTitle(i agenda.ItemRow) string {
-	if i.Title == "" && i.TitleTranslationKey != "" {
-		return i18n.T(i.TitleTranslationKey)
-	}
-	return i.Title
-}
-
 func reporterText(i agenda.ItemRow) string {
 	if i.ReporterName != "" && i.Unit != "" {
 		return i.ReporterName + " · " + i.Unit

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/rollcall"
 	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
@@ -40,7 +41,7 @@ func (s *Screen) refreshHeader() {
 			_, err := strconv.Atoi(i.Number) // "2.1" and "2a" do not raise the last number
 			return err != nil
 		}))
-		title = itemTitle(item)
+		title = display.ItemTitle(item)
 		long = i18n.T("chair.item_of", item.Number, count)
 
 		short = fmt.Sprint(item.Number, "/", count)

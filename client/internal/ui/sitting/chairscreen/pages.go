@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/chair"
 	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -219,7 +220,7 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 	}), widget.NewButton(labelKey, widget.ButtonFilled, submit))
 
 	objects := []fyne.CanvasObject{
-		widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
+		widget.NewText(i18n.T("agenda.item", i.Number)+". "+display.ItemTitle(i), widget.StyleHeading),
 		widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary),
 		field,
 	}

@@ -110,11 +110,7 @@ func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 		objects = append(objects, v.buildOwnRequestsSection()...)
 	}
 
-	return widget.NewTopMiddleBottomLayout(
-		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		pane.FillScrollWithColumn(v.scroll, 680, objects...),
-		nil,
-	)
+	return v.Shell.ColumnPage(v.Title(), v.scroll, 680, objects...)
 }
 
 // buildPendingRequestPanel shows a pending assistance request with the buttons to handle it.
@@ -327,9 +323,5 @@ func (v *recipientPicker) Draw() fyne.CanvasObject {
 		)
 	}
 
-	return widget.NewTopMiddleBottomLayout(
-		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		pane.FillScrollWithColumn(v.scroll, 680, objects...),
-		nil,
-	)
+	return v.Shell.ColumnPage(v.Title(), v.scroll, 680, objects...)
 }

@@ -78,11 +78,7 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 			func() { v.openQuestionForm(p) }))
 	}
 
-	return widget.NewTopMiddleBottomLayout(
-		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		pane.FillScrollWithColumn(v.scroll, 680, objects...),
-		nil,
-	)
+	return v.Shell.ColumnPage(v.Title(), v.scroll, 680, objects...)
 }
 
 func (v *questionsPage) questionPanel(q speakers.QuestionRow) fyne.CanvasObject {

@@ -55,11 +55,7 @@ func (v *raisedHandsPage) Draw() fyne.CanvasObject {
 		))
 	}
 
-	return widget.NewTopMiddleBottomLayout(
-		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
-		pane.FillScrollWithColumn(v.scroll, 680, objects...),
-		nil,
-	)
+	return v.Shell.ColumnPage(v.Title(), v.scroll, 680, objects...)
 }
 
 func (v *raisedHandsPage) addToSpeakerQueue(p device.PersonRow) {
