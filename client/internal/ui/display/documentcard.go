@@ -22,7 +22,7 @@ func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyn
 		ShowChevron: true,
 	}
 
-	data.Chips = readingStatusChips(d, false)
+	data.Chips = readingStatusChips(d)
 	if d.PresentedPage > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
 		data.Selected = true

@@ -50,16 +50,12 @@ func ConnectionChip(status agenda.Status) fyne.CanvasObject {
 	return nil
 }
 
-// readingStatusChips returns a status chip if the document has a version newer than the version that the user read. If
-// markUnopened is true, it also returns a chip for a document that the user has never opened.
-func readingStatusChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
-	switch {
-	case d.HasUnreadVersion():
-		return []*widget.Chip{widget.NewChip(i18n.T("reading_list.version"), widget.ChipAccent).WithIcon(icons.RefreshCw)}
-	case d.LastReadPage == 0 && markUnopened:
-		return []*widget.Chip{widget.NewChip(i18n.T("reading_list.unread"), widget.ChipNeutral)}
+// readingStatusChips returns a status chip if the document has a version newer than the version that the user read.
+func readingStatusChips(d agenda.DocumentRow) []*widget.Chip {
+	if !d.HasUnreadVersion() {
+		return nil
 	}
-	return nil
+	return []*widget.Chip{widget.NewChip(i18n.T("reading_list.version"), widget.ChipAccent).WithIcon(icons.RefreshCw)}
 }
 
 // InvitationReplyLabel returns the label and icon of a reply to an invitation.

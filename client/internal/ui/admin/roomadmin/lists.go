@@ -71,7 +71,7 @@ type suggestionListModel struct {
 // openSuggestionList shows the entries of a suggestion list. Tapping an entry opens it for editing. The user can move
 // an entry by dragging its handle or by pressing Alt and an arrow key.
 func (rp *Pages) openSuggestionList(list roster.ListName) {
-	rows := sortable.NewList(rp.host.Lifecycle, nil)
+	rows := sortable.NewList(rp.host.Lifecycle)
 	rows.OnTap = func(entry string) { rp.editSuggestion(list, entry) }
 	rows.OnMove = func(entry string, to sortable.DropTarget) {
 		rp.moveSuggestion(list, entry, to.BeforeID, rp.history.showRefusal)

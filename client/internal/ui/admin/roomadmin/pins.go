@@ -26,7 +26,6 @@ func (rp *Pages) openPINReset() {
 	}
 
 	p := deskui.NewPersonPicker(people, nil)
-	p.MultiSelect = true
 	give := widget.NewButton(i18n.T("pins.choose"), widget.ButtonFilled, nil)
 	give.SetEnabled(false)
 	give.OnTapped = func() { rp.confirmPINReset(p.SelectedIDs(), rp.host.Back) }

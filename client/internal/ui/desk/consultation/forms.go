@@ -182,7 +182,6 @@ func (s *Screen) openMemberPicker(v consultations.View) {
 	}
 
 	picker := deskui.NewPersonPicker(s.people(), chosen)
-	picker.MultiSelect = true
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, func() {
 		s.host.Back()
 		s.showResult(s.desk.SetMembers(s.id, picker.SelectedIDs()))

@@ -50,7 +50,6 @@ func TestRankByUsage(t *testing.T) {
 func TestSelectAllNeverDeselects(t *testing.T) {
 	uitest.App(theme.Options{Mode: theme.Light})
 	p := NewPersonPicker([]device.PersonRow{{ID: "an", Name: "An"}, {ID: "ha", Name: "Hà"}}, nil)
-	p.MultiSelect = true
 	p.Page("", func() {}, widget.Column(0), "")
 	p.searchField.SetText("ha")
 

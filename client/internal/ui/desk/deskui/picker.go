@@ -16,15 +16,11 @@ import (
 	"phonghop/shared/text"
 )
 
-// PersonPicker is a page with a searchable table for selecting one or several people. Inside a form, use a
+// PersonPicker is a page with a searchable table for selecting people. Inside a form, use a
 // PersonDropDown instead.
 type PersonPicker struct {
-	people      []device.PersonRow
-	MultiSelect bool
-	// OnPick is called with the tapped person in single-selection mode.
-	OnPick func(meeting.PersonID)
-	// OnChange is called with the number of selected people whenever the selection changes in multiple-selection mode.
-	// It may be nil.
+	people []device.PersonRow
+	// OnChange is called with the number of selected people whenever the selection changes. It may be nil.
 	OnChange func(count int)
 	// Header is shown above the search field. It may be nil.
 	Header fyne.CanvasObject
@@ -69,11 +65,7 @@ func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObje
 		table.Column{Title: i18n.T("desk.column_name"), Width: 200, Stretch: 1, Wraps: true},
 		table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2},
 	)
-	if p.MultiSelect {
-		p.table.OnSelectionChanged = p.readSelection
-	} else {
-		p.table.OnActivated = func(id string) { p.OnPick(meeting.PersonID(id)) }
-	}
+	p.table.OnSelectionChanged = p.readSelection
 
 	objects := []fyne.CanvasObject{p.searchField, p.table, p.note}
 	if p.Header != nil {

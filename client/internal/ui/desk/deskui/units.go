@@ -121,7 +121,6 @@ func PickPeople(
 	}
 
 	picker := NewPersonPicker(people, chosen)
-	picker.MultiSelect = true
 	page := picker.Page(title, h.Back, widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
 		h.Back()
 		onPicked(picker.SelectedIDs())

@@ -64,7 +64,7 @@ func newAgendaView(ed *Editor) *agendaView {
 		}
 	}
 
-	a.list = sortable.NewList(ed.host.Lifecycle, nil)
+	a.list = sortable.NewList(ed.host.Lifecycle)
 	a.list.AllowNesting = true
 	a.list.OnMove = func(id string, to sortable.DropTarget) { ed.moveItem(meeting.ItemID(id), to) }
 	a.list.SetBody(a.table, a.itemTops)

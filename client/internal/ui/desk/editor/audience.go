@@ -46,7 +46,6 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 
 	h := ed.host
 	p := deskui.NewPersonPicker(ed.Meeting.PresenterOrAudienceCandidates(!i.Restricted), i.Audience)
-	p.MultiSelect = true
 
 	title := i18n.T("desk.invited")
 	if i.Restricted {

@@ -41,16 +41,6 @@ func New(onOpen func(meetingID string), onChange func()) *List {
 	return l
 }
 
-type listModel struct {
-	view       view
-	day, today time.Time
-}
-
-// Model returns a value that changes whenever Build would give another result for the same meetings.
-func (l *List) Model(now time.Time) any {
-	return listModel{view: l.view, day: l.calendar.day, today: startOfDay(now)}
-}
-
 // Build returns the view switch and the meetings, for a column as wide as the window. The table keeps the order of
 // meetings. Times are shown in the device's time zone.
 func (l *List) Build(meetings []agenda.MeetingRow, now time.Time) []fyne.CanvasObject {

@@ -3,7 +3,6 @@
 package sortable
 
 import (
-	"cmp"
 	"image/color"
 	"time"
 
@@ -31,10 +30,8 @@ type List struct {
 	// OnTap is called with the ID of a tapped row and may be nil. OnMove is called with the new position of a row.
 	OnTap  func(id string)
 	OnMove func(id string, to DropTarget)
-	// pageScroll is the enclosing scroll container if the list is directly on a page. Otherwise findScroll returns the
-	// container. pageScroll is nil until the page sets it.
+	// pageScroll is the enclosing scroll container, or nil until the page sets it.
 	pageScroll *widget.Scroll
-	findScroll func() *widget.Scroll
 	lifecycle  *pane.Lifecycle
 	// reorderable allows moving rows, AllowNesting allows two levels, and ForbidParentChange stops rows from changing
 	// level or parent.
@@ -84,11 +81,10 @@ const (
 	autoScrollMargin = 56 // a drag this close to the viewport's edge scrolls the list
 )
 
-// NewList creates an empty list. findScroll may be nil if the list is directly on a pane.FormLayout page.
-func NewList(lifecycle *pane.Lifecycle, findScroll func() *widget.Scroll) *List {
+// NewList creates an empty list.
+func NewList(lifecycle *pane.Lifecycle) *List {
 	l := &List{
 		lifecycle:      lifecycle,
-		findScroll:     findScroll,
 		widgetsByRowID: map[string]*rowWidgets{},
 		dropIndicator:  canvas.NewRectangle(color.Transparent),
 	}
@@ -103,12 +99,7 @@ func (l *List) SetParentScroll(s *widget.Scroll) {
 }
 
 // Scroll returns the enclosing scroll container, or nil if it is not known yet.
-func (l *List) Scroll() *widget.Scroll {
-	if l.findScroll == nil {
-		return l.pageScroll
-	}
-	return cmp.Or(l.findScroll(), l.pageScroll)
-}
+func (l *List) Scroll() *widget.Scroll { return l.pageScroll }
 
 // SetRows replaces the rows. A row that is in both the old and the new list keeps its focus and any press in progress.
 func (l *List) SetRows(rows []Row, reorderable, keepParent bool) {

@@ -63,7 +63,7 @@ func (v *copyPage) Draw() fyne.CanvasObject {
 			objects = append(objects, widget.NewCard(data, func() { v.copyTo(library.Place{MeetingID: s.ID, Item: f.ID}) }))
 		}
 
-		objects = append(objects, widget.NewWrappingRow(theme.Gap, newFolderButton(v.Env, s, "")))
+		objects = append(objects, widget.NewWrappingRow(theme.Gap, newFolderButton(v.Env, s)))
 	}
 
 	if len(objects) == 0 {

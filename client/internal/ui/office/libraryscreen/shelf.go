@@ -108,7 +108,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 		h.Actions = append(h.Actions, widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search))
 	}
 	if s.CanEdit {
-		h.Actions = append(h.Actions, newFolderButton(v.Env, s, ""))
+		h.Actions = append(h.Actions, newFolderButton(v.Env, s))
 	}
 
 	if v.Shell.ShowsTables() && len(s.Folders) > 0 {
@@ -143,9 +143,9 @@ func emptyShelfState(s library.Shelf) fyne.CanvasObject {
 	return widget.EmptyState(icons.BookOpen, i18n.T("library.no_folders"), i18n.T("library.shared_help"), nil)
 }
 
-func newFolderButton(env shell.Env, s library.Shelf, parent meeting.ItemID) fyne.CanvasObject {
+func newFolderButton(env shell.Env, s library.Shelf) fyne.CanvasObject {
 	return widget.NewButton(i18n.T("library.new_folder"), widget.ButtonTinted, func() {
-		openFolderForm(env, s, library.Folder{Parent: parent})
+		openFolderForm(env, s, library.Folder{})
 	}).WithIcon(icons.Plus)
 }
 
