@@ -81,7 +81,6 @@ var editorPeople = memo.New("editor's people", func(c peopleInput) (out MeetingE
 		_, known := c.View.Roster.People[p.Person]
 		out.People = append(out.People, ParticipantRow{
 			Participant:        p,
-			RoleMessageKey:     roleMessageKey(p),
 			InRoster:           known,
 			MustAttendInPerson: p.ExpectsRSVP() && !c.State.MayBeRepresented(p.Person, c.View.Roster),
 		})
@@ -98,28 +97,6 @@ var editorPeople = memo.New("editor's people", func(c peopleInput) (out MeetingE
 	out.InvitationResponses = meetingContext{c.MeetingContext}.invitationResponses()
 	return out
 })
-
-// roleMessageKey returns the translation key for the name of a participant's most important role.
-func roleMessageKey(p meeting.Participant) string {
-	switch {
-	case p.HasRole(meeting.Projector):
-		return "role.projector"
-	case p.HasRole(meeting.Chair):
-		return "role.chair"
-	case p.HasRole(meeting.Secretary):
-		return "role.secretary"
-	case p.WholeMeetingGuest:
-		return "role.whole_meeting_guest"
-	case p.IsGuest():
-		return "role.guest"
-	case p.StandInFor != "":
-		return "role.stand_in"
-	case p.Member:
-		return "role.member"
-	}
-
-	return "role.delegate"
-}
 
 // findPublishProblems lists the problems to fix before publishing, blocking ones first.
 func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProblem {

@@ -22,7 +22,6 @@ type PublishProblem struct {
 // ParticipantRow is one participant in the meeting editor.
 type ParticipantRow struct {
 	meeting.Participant
-	RoleMessageKey string
 	// InRoster is false if the person was removed from the room's roster.
 	InRoster bool
 	// MustAttendInPerson means that the person may not send a stand-in.

@@ -13,8 +13,7 @@ import (
 // InviteeResponseRow is one invitee and their response.
 type InviteeResponseRow struct {
 	device.PersonRow
-	IsMember bool
-	Answer   meeting.RSVP // Reply is "" if there is none yet
+	Answer meeting.RSVP // Reply is "" if there is none yet
 	// IsImplied means that the invitee checked in without responding. Answer.Reply is then Coming.
 	IsImplied bool
 	// RecordedByName is the name of the secretary who recorded the response, or "" if the invitee gave it.
@@ -55,7 +54,7 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 			continue
 		}
 
-		row := InviteeResponseRow{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, Answer: c.State.InvitationAnswerOf(p.Person)}
+		row := InviteeResponseRow{PersonRow: agenda.PersonRowOf(p), Answer: c.State.InvitationAnswerOf(p.Person)}
 		if by := row.Answer.By; by != "" && by != p.Person {
 			row.RecordedByName = c.PersonName(by)
 		}

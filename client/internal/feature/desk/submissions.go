@@ -68,8 +68,7 @@ func registerSubmission(login *device.Login, u *uploadJob, response protocol.Upl
 
 // ItemSubmissionsRow is the submission status of one item, for secretaries.
 type ItemSubmissionsRow struct {
-	Item          meeting.ItemID
-	Number, Title string
+	Item meeting.ItemID
 	// DueDate is the deadline for the documents. Submitter and SubmitterName identify the person who must submit them.
 	// All three are empty if nobody was asked.
 	DueDate       string
@@ -86,9 +85,8 @@ type SubmissionRow struct {
 	secretariat.Submission
 	SubmitterName string
 	FileName      string
-	// ReplacedDocument is the existing document that gets this file as a new version if the submission is accepted. It
-	// is "" if the file would become a new document. ReplacedDocumentTitle is the existing document's title.
-	ReplacedDocument      meeting.DocumentID
+	// ReplacedDocumentTitle names the existing document that gets this file as a new version if the submission is accepted. It
+	// is "" if the file would become a new document.
 	ReplacedDocumentTitle string
 }
 
@@ -107,8 +105,6 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 		asked, _ := s.Person(d.SubmissionRequest.From)
 		row := ItemSubmissionsRow{
 			Item:               i.ID,
-			Number:             i.Number,
-			Title:              i.Title,
 			Submitter:          d.SubmissionRequest.From,
 			DueDate:            d.SubmissionRequest.Due,
 			SubmitterName:      asked.Name,
@@ -128,7 +124,6 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 					Submission:            p,
 					FileName:              p.Name,
 					SubmitterName:         by.Name,
-					ReplacedDocument:      next.ID,
 					ReplacedDocumentTitle: next.Title,
 				})
 			}

@@ -35,7 +35,6 @@ type TaskRow struct {
 	// CanTakeOver is true if the assigner was removed from the room's roster and the user, a secretary, may become the
 	// assigner.
 	CanTakeOver bool
-	Subtasks    []task.ID
 	// HasUnsentCommand is true if the user issued a command for this task and the server has not confirmed the command
 	// yet.
 	HasUnsentCommand bool
@@ -221,7 +220,6 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 		IsAssignee:       t.Assignee.Person == me,
 		IsApprover:       t.MayActAsAssigner(me),
 		HasUnsentCommand: s.hasUnsentCommand[t.ID],
-		Subtasks:         s.subtasks[t.ID],
 		HasUnseenChange:  !s.isSeen(t),
 	}
 

@@ -176,7 +176,6 @@ type VoteRow struct {
 	ItemNumber       string
 	ItemTitle        string
 	Question         string
-	TemplateName     string
 	Method           poll.Method
 	Mode             poll.Mode
 	State            meeting.VoteState

@@ -267,7 +267,6 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 		ItemNumber:       c.State.ItemNumber(item),
 		ItemTitle:        c.State.ItemDetails(item).Title,
 		Question:         v.Plan.Question,
-		TemplateName:     v.Plan.Template,
 		Method:           p.Method,
 		Mode:             p.Mode,
 		State:            v.State,
