@@ -28,6 +28,9 @@ const (
 // SortKey returns the key for Vietnamese collation: syllable by syllable, comparing letters first and then the tone.
 func SortKey(s string) string { return syllableKey(strings.Fields(s)) }
 
+// Compare orders two texts by their SortKey. It returns -1, 0 or +1.
+func Compare(a, b string) int { return strings.Compare(SortKey(a), SortKey(b)) }
+
 // NameSortKey returns the key for sorting people: the given name, which is written last, then the family and middle
 // names.
 func NameSortKey(name string) string {

@@ -38,6 +38,12 @@ func CleanLine(s string, minRunes, maxRunes int) (out string, ok bool) {
 	return clean(s, minRunes, maxRunes, false)
 }
 
+// Truncate returns at most the first maxRunes runes of s. Invalid UTF-8 becomes U+FFFD.
+func Truncate(s string, maxRunes int) string {
+	runes := []rune(s)
+	return string(runes[:min(len(runes), maxRunes)])
+}
+
 // CleanParagraphs is like CleanLine, but keeps line feeds.
 func CleanParagraphs(s string, minRunes, maxRunes int) (out string, ok bool) {
 	return clean(s, minRunes, maxRunes, true)

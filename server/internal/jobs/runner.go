@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 const (
@@ -210,8 +211,7 @@ func (w *worker) clearErrorIfContinuous() {
 func (w *worker) record(err error, pause time.Duration) {
 	var message string
 	if err != nil {
-		runes := []rune(err.Error())
-		message = string(runes[:min(len(runes), maxErrorRunes)])
+		message = text.Truncate(err.Error(), maxErrorRunes)
 	}
 
 	var wasFailing bool

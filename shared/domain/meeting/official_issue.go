@@ -137,8 +137,7 @@ func (c SignOfficial) decide(o officialDecision) error {
 
 // cleanSignerName shortens a long name instead of refusing it, because the signer cannot change the certificate.
 func cleanSignerName(name string) string {
-	runes := []rune(name)
-	out, _ := text.CleanLine(string(runes[:min(len(runes), roster.MaxName)]), 0, MaxTitle)
+	out, _ := text.CleanLine(text.Truncate(name, roster.MaxName), 0, MaxTitle)
 	return out
 }
 

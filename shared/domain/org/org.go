@@ -235,7 +235,7 @@ func (s State) Descendants(unit UnitID) (out []UnitID) {
 // SortedBodies returns the bodies ordered by name, then ID.
 func (s State) SortedBodies() []Body {
 	return slices.SortedStableFunc(maps.Values(s.Bodies), func(a, b Body) int {
-		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(text.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
 }
 

@@ -57,7 +57,7 @@ func (s State) HallNamed(name string) Hall {
 // SortedHalls returns the halls ordered by name.
 func (s State) SortedHalls() []Hall {
 	return slices.SortedStableFunc(maps.Values(s.Halls), func(a, b Hall) int {
-		return cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name))
+		return text.Compare(a.Name, b.Name)
 	})
 }
 

@@ -238,7 +238,7 @@ func (d *Device) Rooms() RoomsView {
 			}
 			return 1
 		}
-		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.Key, b.Key))
+		return cmp.Or(text.Compare(a.Name, b.Name), cmp.Compare(a.Key, b.Key))
 	})
 
 	return out

@@ -13,6 +13,7 @@ import (
 
 	"phonghop/client/internal/core/cache"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // ActivityRecordPrefix starts the name of each cache record with an activity that the server has not stored yet. Each
@@ -61,11 +62,10 @@ func (l *ActivityLog) ReportOpened(r DocumentRef) {
 func (l *ActivityLog) ReportPrinted(name string, file []byte) {
 	const maxNameRunes = 200
 	hash := sha256.Sum256(file)
-	runes := []rune(name)
 	l.saveActivity(protocol.DocumentActivity{
 		Action: protocol.AuditPrinted,
 		Hash:   hex.EncodeToString(hash[:]),
-		Name:   string(runes[:min(len(runes), maxNameRunes)]),
+		Name:   text.Truncate(name, maxNameRunes),
 	})
 }
 

@@ -44,7 +44,7 @@ func (svc *RoomService) Groups() []Group {
 	}
 
 	slices.SortStableFunc(groups, func(a, b Group) int {
-		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(text.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
 	return groups
 }

@@ -44,7 +44,7 @@ func invitedUnitRows(invited map[org.UnitID]meeting.UnitInvitation, room roster.
 	}
 
 	slices.SortStableFunc(out, func(a, b InvitedUnitRow) int {
-		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(text.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
 	return out
 }

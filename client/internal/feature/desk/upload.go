@@ -381,8 +381,7 @@ func (f File) titleAndKind(uploaded protocol.UploadResponse) (title, kind string
 
 	isDraft := strings.HasPrefix(name, "du thao") || strings.HasSuffix(name, "du thao") || strings.HasPrefix(name, "dt ")
 	if isDraft && !strings.HasPrefix(uploaded.Kind, draft) {
-		runes := []rune(draft + uploaded.Title)
-		return string(runes[:min(len(runes), meeting.MaxTitle)]), draft + uploaded.Kind
+		return text.Truncate(draft+uploaded.Title, meeting.MaxTitle), draft + uploaded.Kind
 	}
 
 	return uploaded.Title, uploaded.Kind

@@ -75,7 +75,7 @@ func (svc *Service) OrganizationUnits() (out []string) {
 			out = append(out, p.Unit)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b string) int { return cmp.Or(cmp.Compare(text.SortKey(a), text.SortKey(b)), cmp.Compare(a, b)) })
+	slices.SortStableFunc(out, func(a, b string) int { return cmp.Or(text.Compare(a, b), cmp.Compare(a, b)) })
 	return slices.Compact(out)
 }
 

@@ -63,8 +63,7 @@ func (o Office) Preview(sheet Sheet) protocol.ImportPreview {
 }
 
 func shorten(cell string) string {
-	runes := []rune(cell[:min(len(cell), 4*org.MaxText)])
-	return string(runes[:min(len(runes), org.MaxText)])
+	return text.Truncate(cell[:min(len(cell), 4*org.MaxText)], org.MaxText)
 }
 
 func newPlanner(o Office) *planner {

@@ -19,6 +19,7 @@ import (
 
 	"phonghop/server/internal/files/document"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/text"
 )
 
 // markupSubtypes are the annotations with which people mark a document (ISO 32000-1, 12.5.6.2).
@@ -380,6 +381,5 @@ func cleanText(s string) string {
 		return r
 	}, strings.ReplaceAll(s[:min(len(s), 4*maxTextRunes)], "\r\n", "\n"))
 
-	runes := []rune(norm.NFC.String(s))
-	return strings.TrimSpace(string(runes[:min(len(runes), maxTextRunes)]))
+	return strings.TrimSpace(text.Truncate(norm.NFC.String(s), maxTextRunes))
 }

@@ -72,7 +72,7 @@ func invitationOf(s, latest meeting.State) Invitation {
 	}
 
 	slices.SortFunc(out.Units, func(a, b InvitedUnit) int {
-		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(text.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
 
 	numbers := s.ItemNumbers()

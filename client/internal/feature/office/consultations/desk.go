@@ -16,6 +16,7 @@ import (
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // DefaultWorkdays is the time to answer that a new draft proposes.
@@ -240,8 +241,7 @@ func announcementTitle(title string) string {
 
 // itemTitle shortens a title to the limit.
 func itemTitle(title string) string {
-	runes := []rune(title)
-	return strings.TrimSpace(string(runes[:min(len(runes), meeting.MaxTitle)]))
+	return strings.TrimSpace(text.Truncate(title, meeting.MaxTitle))
 }
 
 // NotPassed returns the number of questions of a closed consultation that found no majority.

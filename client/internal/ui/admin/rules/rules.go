@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -24,6 +23,7 @@ import (
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // Pages opens the pages for rules and days off. Use it only on the main goroutine.
@@ -81,8 +81,8 @@ func (rp *Pages) listRules() section.Listing {
 		if r.Rule.ID == "" {
 			origin = table.Cell{Text: i18n.T("rules.built"), Color: theme.SecondaryTextColor}
 		}
-		l.Rows = append(l.Rows, table.Row{ID: id, Cells: []table.Cell{{Text: upperFirst(translatePhrase(r.Name))},
-			{Text: upperFirst(translatePhrase(r.Threshold))}, {Text: translatePhrase(r.SourceCitation)}, origin}})
+		l.Rows = append(l.Rows, table.Row{ID: id, Cells: []table.Cell{{Text: text.UpperFirst(translatePhrase(r.Name))},
+			{Text: text.UpperFirst(translatePhrase(r.Threshold))}, {Text: translatePhrase(r.SourceCitation)}, origin}})
 	}
 
 	if len(rp.service.Rules().CustomRules) == 0 {
@@ -98,7 +98,7 @@ func ruleExamplesText(r admin.RuleRow) string {
 	for _, e := range r.Examples {
 		out = i18n.Join("; ", out, translatePhrase(e))
 	}
-	return upperFirst(out)
+	return text.UpperFirst(out)
 }
 
 // translatePhrase renders a phrase in the current language.
@@ -124,8 +124,8 @@ func (rp *Pages) openRule(rowID string) {
 		return
 	}
 
-	facts := section.Facts("rules.name", upperFirst(translatePhrase(r.Name)), "rules.source", translatePhrase(r.SourceCitation),
-		"rules.need", upperFirst(translatePhrase(r.Threshold)))
+	facts := section.Facts("rules.name", text.UpperFirst(translatePhrase(r.Name)), "rules.source", translatePhrase(r.SourceCitation),
+		"rules.need", text.UpperFirst(translatePhrase(r.Threshold)))
 	examples := section.Note(i18n.T("common.example", ruleExamplesText(r)))
 	page := pane.FormLayout(i18n.T("rules.title"), rp.host.Back, nil, facts, examples)
 	rp.host.Push(&pane.Page{Object: page, IsPanel: true})
@@ -402,11 +402,4 @@ func (rp *Pages) editRule(r roster.Rule) {
 		i18n.T("common.save"),
 		append(x.objects(), section.Note(i18n.T("rules.version", r.Version)), section.Row(remove))...,
 	)
-}
-
-func upperFirst(s string) string {
-	for i, r := range s {
-		return strings.ToUpper(string(r)) + s[i+len(string(r)):]
-	}
-	return s
 }

@@ -23,6 +23,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // voteTimeExtension is the time that one tap adds to a vote.
@@ -255,7 +256,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 		chips = append(chips, c.timeLeftChip)
 	}
 	if vote.CorrectionCount > 0 {
-		label := upperFirst(i18n.T("vote.corrected"))
+		label := text.UpperFirst(i18n.T("vote.corrected"))
 		chips = append(chips, widget.NewChip(label, widget.ChipNeutral))
 	}
 

@@ -2,7 +2,6 @@ package voteview
 
 import (
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -13,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/text"
 )
 
 // ruleSection selects the vote's decision rule. It returns nil for votes that decide nothing.
@@ -58,7 +58,7 @@ func (v *voteForm) ruleOption(id roster.RuleID) (option input.MenuOption) {
 	if i := slices.IndexFunc(own, func(r admin.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
 		r := own[i]
 		option.Label = r.Rule.Name
-		option.Detail = i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)))
+		option.Detail = i18n.Join("\n", translatePhrase(r.SourceCitation), text.UpperFirst(translatePhrase(r.Threshold)))
 		return option
 	}
 
@@ -66,7 +66,7 @@ func (v *voteForm) ruleOption(id roster.RuleID) (option input.MenuOption) {
 	f := v.form.SavedRule
 	option.Label = f.Source
 	threshold := translatePhrase(f.Need.Phrase(f.Base))
-	option.Detail = i18n.Join("\n", upperFirst(threshold), i18n.T("vote.desk.rule_gone"))
+	option.Detail = i18n.Join("\n", text.UpperFirst(threshold), i18n.T("vote.desk.rule_gone"))
 	return option
 }
 
@@ -84,11 +84,4 @@ func (v *voteForm) standInVotingRightsLabel(standIns []votes.StandIn) fyne.Canva
 	}
 
 	return buildNonVotingSubstitutesText(standIns)
-}
-
-func upperFirst(s string) string {
-	for i, r := range s {
-		return strings.ToUpper(string(r)) + s[i+len(string(r)):]
-	}
-	return s
 }

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/server/internal/files/document"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // omissionList collects what a file has and its PDF will lack.
@@ -25,8 +26,7 @@ func (l *omissionList) add(kind protocol.OmissionKind, place string) {
 	o := &(*l)[at]
 	o.Count++
 	if place != "" && len(o.Places) < protocol.MaxOmissionPlaces {
-		runes := []rune(document.CleanTitle(place))
-		o.Places = append(o.Places, string(runes[:min(len(runes), protocol.MaxOmissionPlaceRunes)]))
+		o.Places = append(o.Places, text.Truncate(document.CleanTitle(place), protocol.MaxOmissionPlaceRunes))
 	}
 }
 
