@@ -31,7 +31,7 @@ func (s Source) files(item meeting.ItemID) (out []Document) {
 // describeFile returns a Document without pages. A submission that has become a document has that document's rules.
 func (s Source) describeFile(item meeting.ItemID, hash string) (out Document, isRecalled bool) {
 	for _, d := range s.State.Contents[item].Documents {
-		if slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == hash }) {
+		if d.HasFile(hash) {
 			out.Title = d.Title
 			out.IsConfidential = out.IsConfidential || d.Handling.IsConfidential()
 			isRecalled = isRecalled || s.State.IsRecalled(item, d.Handling)

@@ -188,3 +188,8 @@ type (
 		Snapshot json.RawMessage `json:"snapshot"`
 	}
 )
+
+// IsInSession reports whether a sitting of the meeting is open or paused.
+func (m MeetingSummary) IsInSession() bool {
+	return m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)
+}

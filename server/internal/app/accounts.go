@@ -16,7 +16,6 @@ import (
 	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/store/kvstore"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -174,7 +173,10 @@ func (s *Services) lockAccountsUnusedSince(ctx context.Context, cutoff time.Time
 		if err != nil {
 			return err
 		}
-		if !details.LastUsedAt.After(cutoff) && !slices.ContainsFunc(s.Registry.Catalog().Meetings(string(id)), isInSession) {
+		if details.LastUsedAt.After(cutoff) {
+			continue
+		}
+		if !slices.ContainsFunc(s.Registry.Catalog().Meetings(string(id)), protocol.MeetingSummary.IsInSession) {
 			lastUsed[id] = details.LastUsedAt
 		}
 	}
@@ -204,8 +206,4 @@ func (s *Services) lockAccountsUnusedSince(ctx context.Context, cutoff time.Time
 	}
 
 	return nil
-}
-
-func isInSession(m protocol.MeetingSummary) bool {
-	return m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)
 }

@@ -60,7 +60,7 @@ func confidentialFilesOf(id string, s meeting.State) (out []ConfidentialFile) {
 // hasRules reports whether a file belongs to a confidential document of an item.
 func hasRules(c meeting.Content, hash string) bool {
 	return slices.ContainsFunc(c.Documents, func(d meeting.Document) bool {
-		return d.Handling.IsConfidential() && slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == hash })
+		return d.Handling.IsConfidential() && d.HasFile(hash)
 	})
 }
 

@@ -40,7 +40,7 @@ func (c *Catalog) urgentMeetingIDs() (ids []string) {
 		m := s.body.MeetingSummary
 		isCurrent := m.Starts.After(yesterday) || m.Since.After(yesterday)
 		switch {
-		case m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused):
+		case m.IsInSession():
 			running = append(running, m)
 		case m.Phase != string(meeting.Closed) && m.Discarded == "" && isCurrent:
 			upcoming = append(upcoming, m)

@@ -176,7 +176,7 @@ func (p Path) addCoveredCells(cells *cellSet) bool {
 }
 
 func boundingBox(v []Vertex) Box {
-	b := Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
+	b := EmptyBox()
 	for _, c := range v {
 		b = Box{MinX: min(b.MinX, c.X-c.R), MinY: min(b.MinY, c.Y-c.R), MaxX: max(b.MaxX, c.X+c.R), MaxY: max(b.MaxY, c.Y+c.R)}
 	}

@@ -264,7 +264,7 @@ func (s Stroke) Bounds() Box {
 		return Box{MinX: min(p[0].X, p[1].X), MinY: min(p[0].Y, p[1].Y), MaxX: max(p[0].X, p[1].X), MaxY: max(p[0].Y, p[1].Y)}
 	}
 
-	box := Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
+	box := EmptyBox()
 	for _, path := range s.Paths(DrawTolerance) {
 		box = box.Union(path.Bounds())
 	}
@@ -279,6 +279,11 @@ func (s Stroke) Bounds() Box {
 // Union returns the smallest box that contains b and o.
 func (b Box) Union(o Box) Box {
 	return Box{MinX: min(b.MinX, o.MinX), MinY: min(b.MinY, o.MinY), MaxX: max(b.MaxX, o.MaxX), MaxY: max(b.MaxY, o.MaxY)}
+}
+
+// EmptyBox returns a box that contains no point. Its union with another box is that box.
+func EmptyBox() Box {
+	return Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
 }
 
 // Contains reports whether a point is inside b or on its edge.

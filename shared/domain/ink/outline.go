@@ -216,7 +216,7 @@ func mayReach(a, b Vertex, box Box) bool {
 
 // Bounds returns the bounding box of the drawn path, which must have a vertex.
 func (p Path) Bounds() Box {
-	box := Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
+	box := EmptyBox()
 	for _, v := range p.Vertices {
 		box = box.Union(Box{MinX: v.X, MinY: v.Y, MaxX: v.X, MaxY: v.Y}.Grow(v.R))
 	}

@@ -62,6 +62,11 @@ func (d Document) LatestVersion() Version {
 	return d.Versions[len(d.Versions)-1]
 }
 
+// HasFile reports whether any version of the document is the file with the given hash.
+func (d Document) HasFile(hash string) bool {
+	return slices.ContainsFunc(d.Versions, func(v Version) bool { return v.Hash == hash })
+}
+
 func (d Document) removal() DocumentRemoved {
 	return DocumentRemoved{Document: d.ID, Hash: d.LatestVersion().Hash, Name: d.LatestVersion().Name}
 }
@@ -333,7 +338,7 @@ func (d *decision) attachDocument(c AttachDocument) error {
 
 	content := d.state.Contents[c.Item]
 	if old, ok := content.Document(c.Document); ok {
-		if !slices.ContainsFunc(old.Versions, func(v Version) bool { return v.Hash == c.Hash }) {
+		if !old.HasFile(c.Hash) {
 			return newRefusal(IDAlreadyUsed, "document")
 		}
 		return nil // a retry: already attached

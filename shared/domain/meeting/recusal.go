@@ -104,7 +104,7 @@ func (s State) recusalCovers(declaredIn, item ItemID, p VotePlan) bool {
 	// A council debates a draft in one item, and adopts it in another at the end of the session.
 	voted, _ := s.Contents[item].Document(p.About.Document)
 	isVotedFile := func(v Version) bool {
-		return slices.ContainsFunc(voted.Versions, func(other Version) bool { return other.Hash == v.Hash })
+		return voted.HasFile(v.Hash)
 	}
 	for _, id := range s.itemWithSubItems(declaredIn) {
 		for _, doc := range s.Contents[id].Documents {

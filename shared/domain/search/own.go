@@ -39,7 +39,7 @@ func (i Index) FindOwn(s meeting.State, author Author, q text.Query, limit int) 
 		}
 
 		d, ok := s.Contents[n.Layer.Item].Document(n.Layer.Document)
-		if ok && (author.Hash == "" || slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == author.Hash })) {
+		if ok && (author.Hash == "" || d.HasFile(author.Hash)) {
 			entries = append(entries, newEntry(protocol.MeetingHit{
 				In:       protocol.HitInNote,
 				Item:     string(n.Layer.Item),

@@ -119,7 +119,7 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 	case limit == 0 || me.Kind == roster.KindProjector:
 		lock.LastInput = now
 		return false
-	case lock.LastInput.IsZero() || slices.ContainsFunc(d.view.List.Meetings, isInSession):
+	case lock.LastInput.IsZero() || slices.ContainsFunc(d.view.List.Meetings, protocol.MeetingSummary.IsInSession):
 		lock.LastInput = now
 	case now.Sub(lock.LastInput).Abs() >= limit: // also if there was input: it may be the tap that woke the device
 		lock.Locked = true
@@ -193,10 +193,6 @@ func (login *Login) reportDeadline(now time.Time, limit time.Duration) {
 			lock.reportedDeadline = deadline
 		}
 	})
-}
-
-func isInSession(m protocol.MeetingSummary) bool {
-	return m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)
 }
 
 // LockView is the view model of the screen of StageLocked.

@@ -143,7 +143,7 @@ func (a *AccessRules) withholdDocument(r DocumentRef) {
 	}
 
 	hasOwnRules := slices.ContainsFunc(m.Contents[r.Item].Documents, func(d meeting.Document) bool {
-		return d.Handling.IsConfidential() && slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == r.Hash })
+		return d.Handling.IsConfidential() && d.HasFile(r.Hash)
 	})
 	_ = a.deleteCachedFile(r.Hash, hasOwnRules) // it must close even if the disk fails; the cache retries
 	a.setWithheld(r, true)

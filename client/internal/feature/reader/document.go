@@ -165,7 +165,7 @@ func hasVersion(s meeting.State, item meeting.ItemID, hash string) bool {
 // handlingOf returns the rules of a file in an agenda item.
 func handlingOf(s meeting.State, item meeting.ItemID, hash string) (rules meeting.Handling) {
 	for _, d := range s.Contents[item].Documents {
-		if d.Handling.IsConfidential() && slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == hash }) {
+		if d.Handling.IsConfidential() && d.HasFile(hash) {
 			rules = d.Handling.Merge(rules)
 		}
 	}

@@ -99,7 +99,7 @@ func meetingFromSummary(m protocol.MeetingSummary) Meeting {
 		status = "discarded"
 	case m.Cancelled != "":
 		status = "cancelled"
-	case m.Phase == string(meeting.Open), m.Phase == string(meeting.Paused):
+	case m.IsInSession():
 		status = statusInSession
 	}
 

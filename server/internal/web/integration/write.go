@@ -9,7 +9,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/engine"
@@ -322,7 +321,7 @@ func (s *Service) PutDocument(
 	}
 
 	d, exists := m.Contents[ref.Item].Document(ref.Document)
-	if slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == hash }) {
+	if d.HasFile(hash) {
 		return m.document(ref.Item, d), false, nil
 	}
 

@@ -123,7 +123,7 @@ func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request
 			ID:                 m.ID,
 			Title:              m.Title,
 			CancellationReason: m.Cancelled,
-			Running:            m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused),
+			Running:            m.IsInSession(),
 		}
 		if !m.Starts.IsZero() {
 			row.StartTime = datefmt.TimeAndDate(m.Starts.In(workday.VietnamTimeZone))

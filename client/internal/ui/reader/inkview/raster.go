@@ -259,7 +259,7 @@ func boundingBox(s ink.Stroke) ink.Box {
 	}
 
 	const coarse = 1.0 // in points
-	box := ink.Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
+	box := ink.EmptyBox()
 	for _, p := range s.Paths(coarse) {
 		box = box.Union(p.Bounds())
 	}
