@@ -4,7 +4,7 @@ package icons
 
 import (
 	"embed"
-	"sort"
+	"slices"
 	"strings"
 )
 
@@ -132,6 +132,6 @@ func Names() []Name {
 		names = append(names, Name(strings.TrimSuffix(e.Name(), ".svg")))
 	}
 
-	sort.Slice(names, func(i, j int) bool { return names[i] < names[j] })
+	slices.Sort(names)
 	return names
 }

@@ -2,6 +2,7 @@ package replica
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -205,12 +206,7 @@ func (sub *meetingSubscription) pageBounds(c meeting.Command) ink.PageBounds {
 }
 
 func sortedLayerIDs(m map[meeting.LayerID]*layerSubscription) []meeting.LayerID {
-	out := make([]meeting.LayerID, 0, len(m))
-	for id := range m {
-		out = append(out, id)
-	}
-	slices.SortFunc(out, func(a, b meeting.LayerID) int {
+	return slices.SortedFunc(maps.Keys(m), func(a, b meeting.LayerID) int {
 		return cmp.Or(cmp.Compare(a.Item, b.Item), cmp.Compare(a.Document, b.Document))
 	})
-	return out
 }

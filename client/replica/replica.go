@@ -11,6 +11,7 @@ package replica
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"phonghop/shared/domain/meeting"
@@ -346,19 +347,10 @@ func (r *Replica) CheckCommand(localNow time.Time, meetingID string, c meeting.C
 // markChanged adds streams to ChangedStreams, without duplicates.
 func (effects *Effects) markChanged(streams ...string) {
 	for _, s := range streams {
-		if !contains(effects.ChangedStreams, s) {
+		if !slices.Contains(effects.ChangedStreams, s) {
 			effects.ChangedStreams = append(effects.ChangedStreams, s)
 		}
 	}
-}
-
-func contains(all []string, x string) bool {
-	for _, y := range all {
-		if x == y {
-			return true
-		}
-	}
-	return false
 }
 
 func protocolError(format string, a ...any) error {

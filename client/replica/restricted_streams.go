@@ -3,6 +3,7 @@ package replica
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"phonghop/shared/domain/meeting"
@@ -170,12 +171,7 @@ func (r *Replica) exportRestrictedStreams(sub *meetingSubscription, out *savedSt
 }
 
 func sortedRestrictedStreams(sub *meetingSubscription) []protocol.StreamName {
-	out := make([]protocol.StreamName, 0, len(sub.restrictedStreams))
-	for name := range sub.restrictedStreams {
-		out = append(out, name)
-	}
-	slices.SortFunc(out, func(a, b protocol.StreamName) int {
+	return slices.SortedFunc(maps.Keys(sub.restrictedStreams), func(a, b protocol.StreamName) int {
 		return cmp.Or(cmp.Compare(a.Person, b.Person), cmp.Compare(a.Item, b.Item), cmp.Compare(a.Kind, b.Kind))
 	})
-	return out
 }

@@ -364,10 +364,5 @@ func splitPositionsIntoMessages(firstType string, positions []protocol.Position)
 }
 
 func sortedItems(m map[meeting.ItemID]*subscription) []meeting.ItemID {
-	out := make([]meeting.ItemID, 0, len(m))
-	for id := range m {
-		out = append(out, id)
-	}
-	slices.Sort(out)
-	return out
+	return slices.Sorted(maps.Keys(m))
 }

@@ -263,24 +263,13 @@ func (d *Doc) queueHeading(level int, below float64, p ParagraphStyle, lines ...
 
 	d.pendingHeadings = append(d.pendingHeadings, measuredBlock{height, func() {
 		if level >= 0 {
-			d.AddBookmark(joinTitleLines(lines), level)
+			d.AddBookmark(strings.Join(lines, ". "), level)
 		}
 		for _, line := range lines {
 			d.Paragraph(line, p)
 		}
 		d.AddVerticalSpace(below)
 	}})
-}
-
-func joinTitleLines(lines []string) string {
-	out := ""
-	for i, line := range lines {
-		if i > 0 {
-			out += ". "
-		}
-		out += line
-	}
-	return out
 }
 
 // Signature is the closing block: authority and position in capitals, the name below, and the recipients on the left.

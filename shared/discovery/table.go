@@ -2,6 +2,7 @@ package discovery
 
 import (
 	"cmp"
+	"maps"
 	"net/netip"
 	"slices"
 	"strings"
@@ -177,16 +178,10 @@ func (t *roomTable) chooseAddr(e *trackedRoom) {
 }
 
 func (t *roomTable) sortedAddrs(e *trackedRoom) []netip.AddrPort {
-	out := make([]netip.AddrPort, 0, len(e.addrs))
-	for ap := range e.addrs {
-		out = append(out, ap)
-	}
-
-	slices.SortStableFunc(out, func(a, b netip.AddrPort) int {
+	return slices.SortedFunc(maps.Keys(e.addrs), func(a, b netip.AddrPort) int {
 		byRank := cmp.Compare(t.localNetwork.addressRank(a.Addr()), t.localNetwork.addressRank(b.Addr()))
 		return cmp.Or(byRank, a.Compare(b))
 	})
-	return out
 }
 
 func (e *trackedRoom) status() Status {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"hash/fnv"
+	"maps"
 	"slices"
 	"time"
 )
@@ -154,14 +155,8 @@ func (l Layer) cloneForWrite() Layer {
 	l.strokeBuckets = &b
 	pages := make(map[int]int, len(l.strokeCountByPage)+1)
 	people := make(map[string]int, len(l.strokeCountByAuthor)+1)
-
-	for k, v := range l.strokeCountByPage {
-		pages[k] = v
-	}
-
-	for k, v := range l.strokeCountByAuthor {
-		people[k] = v
-	}
+	maps.Copy(pages, l.strokeCountByPage)
+	maps.Copy(people, l.strokeCountByAuthor)
 
 	l.strokeCountByPage = pages
 	l.strokeCountByAuthor = people
@@ -276,12 +271,7 @@ func strokesOf(entries []*storedStroke) []Stroke {
 
 // PagesWithStrokes returns the sorted numbers of the pages that have strokes.
 func (l Layer) PagesWithStrokes() []int {
-	out := make([]int, 0, len(l.strokeCountByPage))
-	for p := range l.strokeCountByPage {
-		out = append(out, p)
-	}
-	slices.Sort(out)
-	return out
+	return slices.Sorted(maps.Keys(l.strokeCountByPage))
 }
 
 // CountOnPage returns the number of strokes on a page.

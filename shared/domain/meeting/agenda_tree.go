@@ -142,10 +142,10 @@ func (s State) ItemNumber(id ItemID) string {
 	case at < 0:
 		return ""
 	case item.Parent != "":
-		return s.ItemNumber(item.Parent) + "." + itoa(n+1)
+		return s.ItemNumber(item.Parent) + "." + strconv.Itoa(n+1)
 	}
 
-	return itoa(n + 1)
+	return strconv.Itoa(n + 1)
 }
 
 // ItemNumbers returns the ItemNumber of every item, computed in one pass over the agenda.
@@ -159,9 +159,9 @@ func (s State) ItemNumbers() map[ItemID]string {
 		case item.Number != "" || s.Purpose.IsShelf():
 			out[id] = item.Number
 		case item.Parent != "":
-			out[id] = out[item.Parent] + "." + itoa(count[item.Parent])
+			out[id] = out[item.Parent] + "." + strconv.Itoa(count[item.Parent])
 		default:
-			out[id] = itoa(count[""])
+			out[id] = strconv.Itoa(count[""])
 		}
 	}
 
@@ -226,7 +226,7 @@ func (d *decision) numberForInsertedItem(parent, before ItemID) string {
 			last = max(last, n)
 		}
 		for n := last + 1; ; n++ {
-			if s := prefix + itoa(n); !taken[s] {
+			if s := prefix + strconv.Itoa(n); !taken[s] {
 				return s
 			}
 		}

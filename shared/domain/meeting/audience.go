@@ -1,9 +1,6 @@
 package meeting
 
-import (
-	"slices"
-	"strconv"
-)
+import "slices"
 
 // MaySeeMeeting reports whether the person may read the meeting stream. Only secretaries may read a draft. After
 // publication, all participants and the room's projectors may.
@@ -60,5 +57,3 @@ func (s State) MaySeeItem(who PersonID, id ItemID) bool {
 func (s State) guestsMayEnter() bool {
 	return s.Phase == Published || s.Phase == Open || s.Phase == Paused
 }
-
-func itoa(n int) string { return strconv.Itoa(n) }

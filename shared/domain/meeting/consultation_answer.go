@@ -3,6 +3,7 @@ package meeting
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"time"
 	"unicode/utf8"
 
@@ -263,7 +264,7 @@ func (d *decision) publishAnswerFiles() {
 				return
 			}
 
-			id := DocumentID("answer-" + itoa(n+1) + "-" + f.Hash[:16])
+			id := DocumentID("answer-" + strconv.Itoa(n+1) + "-" + f.Hash[:16])
 			d.emit(ConsultationItem, DocumentAttached{
 				Document:        id,
 				Title:           title + member.Name,

@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"slices"
+	"strconv"
 
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/text"
@@ -186,7 +187,7 @@ func (d *decision) planQuestions(c PlanConsultation) error {
 		}
 
 		plan.KeepDefaultRule = plan.KeepDefaultRule && c.Rule.Set != ""
-		v := Voting{ID: VoteID("q" + itoa(n+1)), Plan: plan, State: Prepared}.WithCurrentRule(d.actor.Roster, d.state.Body)
+		v := Voting{ID: VoteID("q" + strconv.Itoa(n+1)), Plan: plan, State: Prepared}.WithCurrentRule(d.actor.Roster, d.state.Body)
 		if n >= len(old) || !old[n].Plan.equal(v.Plan) {
 			d.emit(ConsultationItem, VotePrepared{Vote: v.ID, Plan: v.Plan})
 		}

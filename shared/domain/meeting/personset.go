@@ -62,11 +62,7 @@ func (p PersonSet) List() []PersonID {
 	if p.Len() == 0 {
 		return nil
 	}
-	out := make([]PersonID, 0, p.Len())
-	for who := range p.All() {
-		out = append(out, who)
-	}
-	return out
+	return slices.AppendSeq(make([]PersonID, 0, p.Len()), p.All())
 }
 
 // MarshalJSON implements json.Marshaler.

@@ -64,10 +64,7 @@ func (s State) LayerIDs() []meeting.LayerID {
 
 // LayerIDsWithBookmarks is like LayerIDs, but includes the documents that have only bookmarks.
 func (s State) LayerIDsWithBookmarks() []meeting.LayerID {
-	out := s.LayerIDs()
-	for id := range s.bookmarks {
-		out = append(out, id)
-	}
+	out := slices.AppendSeq(s.LayerIDs(), maps.Keys(s.bookmarks))
 	slices.SortStableFunc(out, compareLayerIDs)
 	return slices.Compact(out)
 }

@@ -6,6 +6,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/text"
 )
 
 // Assign creates a task. The assigner is the actor, unless the Assigner field names someone else. If Parent is set,
@@ -94,7 +95,7 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 	if assigned.Assigner.IsZero() {
 		assigned.Assigner.Person = d.actor.Person
 	}
-	if !validID(string(c.Task)) {
+	if !text.ValidID(string(c.Task)) {
 		return assigned, newRefusal(meeting.Invalid, "task")
 	}
 	if assigned.Description, err = cleanText("description", c.Description, 1); err != nil {

@@ -9,8 +9,6 @@ import (
 	"phonghop/shared/text"
 )
 
-func validID(s string) bool { return text.ValidID(s) }
-
 func cleanText(field, s string, minLen int) (string, error) {
 	out, ok := text.CleanParagraphs(s, minLen, MaxText)
 	if !ok {
@@ -20,7 +18,7 @@ func cleanText(field, s string, minLen int) (string, error) {
 }
 
 func (p Party) normalize(field string) (Party, error) {
-	if !validID(string(p.Person)) || (p.UnitID != "" && !validID(string(p.UnitID))) {
+	if !text.ValidID(string(p.Person)) || (p.UnitID != "" && !text.ValidID(string(p.UnitID))) {
 		return p, newRefusal(meeting.Invalid, field)
 	}
 
@@ -63,7 +61,7 @@ func normalizeHelpers(parties []Party, assignee PersonID) ([]Party, error) {
 
 func (s Source) normalize() (Source, error) {
 	for _, id := range []string{s.Meeting, string(s.Item), string(s.Document), string(s.Vote)} {
-		if id != "" && !validID(id) {
+		if id != "" && !text.ValidID(id) {
 			return s, newRefusal(meeting.Invalid, "source")
 		}
 	}
@@ -101,7 +99,7 @@ func (s Source) hasNumbersInRange() bool {
 
 // normalize validates and normalizes the message in place.
 func (msg *Message) normalize() error {
-	if !validID(string(msg.Step)) {
+	if !text.ValidID(string(msg.Step)) {
 		return newRefusal(meeting.Invalid, "step")
 	}
 

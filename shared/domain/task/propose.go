@@ -30,7 +30,7 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 	sentences := splitSentences(conclusion)
 	for i, s := range sentences {
 		words := tokenize(withFullOfficeName(withFullNames(s, people), people))
-		lead, after := names.findAssignee(words, parseDueDate(s, today) != "" && !decides.MatchString(s))
+		lead, after := names.findAssignee(words, ParseDueDate(s, today) != "" && !decides.MatchString(s))
 		if lead == "" && !assignmentToAName.MatchString(s) {
 			continue
 		}
@@ -38,10 +38,10 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 			s = string(long[:MaxText])
 		}
 
-		p := Proposal{Description: listNumber.ReplaceAllString(s, ""), Assignee: lead, Due: parseDueDate(s, today)}
+		p := Proposal{Description: listNumber.ReplaceAllString(s, ""), Assignee: lead, Due: ParseDueDate(s, today)}
 		if p.Due == "" && i+1 < len(sentences) && deadlineClause.MatchString(sentences[i+1]) {
 			if other, _ := names.findAssignee(tokenize(sentences[i+1]), true); other == "" {
-				p.Due = parseDueDate(sentences[i+1], today)
+				p.Due = ParseDueDate(sentences[i+1], today)
 			}
 		}
 
@@ -335,7 +335,7 @@ func (t Task) DescriptionNamesFormerAssignee() bool {
 
 // DescriptionStatesDue reports whether the deadline in the description is the task's due date.
 func (t Task) DescriptionStatesDue() bool {
-	return t.Due != "" && parseDueDate(t.Description, t.Due) == t.Due
+	return t.Due != "" && ParseDueDate(t.Description, t.Due) == t.Due
 }
 
 // IsStatedIn reports whether a conclusion contains the task's description, ignoring white space and its final punctuation.

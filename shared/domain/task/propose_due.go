@@ -43,8 +43,8 @@ var deadlineWords = []string{
 // room for a time of day and a weekday, as in "trước 14 giờ 00, thứ Sáu, ngày".
 const deadlineWordSearchBytes = 48
 
-// parseDueDate returns the due date in a sentence. It returns "" if there is no due date or the date is before today.
-func parseDueDate(sentence, today string) string {
+// ParseDueDate returns the due date in a sentence. It returns "" if there is no due date or the date is before today.
+func ParseDueDate(sentence, today string) string {
 	now, err := time.Parse(time.DateOnly, today)
 	if err != nil {
 		return ""

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
 )
 
 // SetDue changes the due date; an empty Due removes it. If the assigner sends the command, the date changes. If the
@@ -41,7 +42,7 @@ var _ = declare(SetDue{}, byInvolved, ExtensionRequested{}, DueSet{})
 
 // decide sets the due date if the actor is the assigner, or requests an extension if the actor is the assignee.
 func (c SetDue) decide(d *decision) error {
-	text, err := cleanText("text", c.Text, 0)
+	reason, err := cleanText("text", c.Text, 0)
 	if err != nil {
 		return err
 	}
@@ -64,19 +65,19 @@ func (c SetDue) decide(d *decision) error {
 		return err
 	case decides:
 		d.actForAssigner()
-		d.emit(DueSet{Ref: c.Ref, Due: due, Text: text})
+		d.emit(DueSet{Ref: c.Ref, Due: due, Text: reason})
 		return nil
 	case d.task.State == Submitted:
 		return newRefusal(meeting.BadState, string(d.task.State))
-	case !validID(string(c.Step)):
+	case !text.ValidID(string(c.Step)):
 		return newRefusal(meeting.Invalid, "step")
-	case text == "":
+	case reason == "":
 		return newRefusal(meeting.NeedsReason, "text")
-	case !pending.IsZero() && pending.Due == due && pending.Text == text:
+	case !pending.IsZero() && pending.Due == due && pending.Text == reason:
 		return nil
 	}
 
-	d.emit(ExtensionRequested{Ref: c.Ref, Step: c.Step, Due: due, Text: text})
+	d.emit(ExtensionRequested{Ref: c.Ref, Step: c.Step, Due: due, Text: reason})
 	return nil
 }
 
@@ -132,7 +133,7 @@ var _ = declare(Reassign{}, byInvolved, ReassignRequested{}, Reassigned{})
 
 // decide reassigns the task if the actor is the assigner, or requests a reassignment if the actor is the assignee.
 func (c Reassign) decide(d *decision) error {
-	text, err := cleanText("text", c.Text, 0)
+	reason, err := cleanText("text", c.Text, 0)
 	if err != nil {
 		return err
 	}
@@ -156,22 +157,22 @@ func (c Reassign) decide(d *decision) error {
 		return newRefusal(meeting.TooMany, "former_assignees")
 	case decides:
 		d.actForAssigner()
-		d.emit(Reassigned{Ref: c.Ref, To: to, Text: text})
+		d.emit(Reassigned{Ref: c.Ref, To: to, Text: reason})
 		d.transferSubtasks(to)
 		return nil
 	case d.task.State == Submitted:
 		return newRefusal(meeting.BadState, string(d.task.State))
 	case to.Person == d.task.Assigner.Person || slices.Contains(d.task.FormerAssignees, to.Person):
 		return newRefusal(meeting.DelegationCycle, "to")
-	case !validID(string(c.Step)):
+	case !text.ValidID(string(c.Step)):
 		return newRefusal(meeting.Invalid, "step")
-	case text == "":
+	case reason == "":
 		return newRefusal(meeting.NeedsReason, "text")
-	case d.task.Reassignment.To.Person == to.Person && d.task.Reassignment.Text == text:
+	case d.task.Reassignment.To.Person == to.Person && d.task.Reassignment.Text == reason:
 		return nil
 	}
 
-	d.emit(ReassignRequested{Ref: c.Ref, Step: c.Step, To: to, Text: text})
+	d.emit(ReassignRequested{Ref: c.Ref, Step: c.Step, To: to, Text: reason})
 	return nil
 }
 

@@ -250,10 +250,7 @@ func subsetFont(data []byte, used map[uint16]bool) ([]byte, error) {
 		return glyf[from:to]
 	}
 
-	pending := make([]uint16, 0, len(used))
-	for g := range used {
-		pending = append(pending, g)
-	}
+	pending := slices.Collect(maps.Keys(used))
 
 	for len(pending) > 0 {
 		g := pending[len(pending)-1]

@@ -15,6 +15,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/text"
 )
 
 // OpinionSummary returns the report on a closed consultation: who was asked, the result of each question, and every
@@ -193,7 +194,7 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 		if !ok || (b.Remark == "" && v.Plan.Poll.Options[b.Marks[0]].Side == poll.For) {
 			continue
 		}
-		text := "- " + s.capitalizedNameWithHonorific(m.Participant) + ": " + lowerFirst(s.choiceLabel(v, b)) + "."
+		text := "- " + s.capitalizedNameWithHonorific(m.Participant) + ": " + text.LowerFirst(s.choiceLabel(v, b)) + "."
 		if b.Remark != "" {
 			text += " " + remarkTitle(v.Plan.Poll.Options[b.Marks[0]]) + ": “" + b.Remark + "”"
 		}

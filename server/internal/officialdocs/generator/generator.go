@@ -130,7 +130,7 @@ func (v Vote) votingMethodText() string {
 		return "công khai, kiểm đếm trực tiếp"
 	}
 
-	return lowerFirst(v.Translate("vote.mode." + string(mode)))
+	return text.LowerFirst(v.Translate("vote.mode." + string(mode)))
 }
 
 // nonVoterRows counts the voters who cast no ballot.

@@ -46,7 +46,7 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 
 // titleAsNoun returns a meeting's title for use within a sentence. Many titles begin with a verb, as "Họp giao ban" does.
 func titleAsNoun(title string) string {
-	title = lowerFirst(title)
+	title = text.LowerFirst(title)
 	for verb, noun := range map[string]string{"họp ": "cuộc ", "giao ban ": "cuộc họp ", "làm việc ": "buổi "} {
 		if strings.HasPrefix(title, verb) {
 			return noun + title

@@ -411,7 +411,7 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 	if len(v.Plan.Poll.Grades) == 0 {
 		for i, row := range w.resultRows() {
 			if v.Plan.Poll.Options[i].Label == "" { // an entered label may be a name
-				row.label = lowerFirst(row.label)
+				row.label = text.LowerFirst(row.label)
 			} else {
 				row.label += ":"
 			}
@@ -420,7 +420,7 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 	}
 
 	if silent := w.nonVoterRows()[0]; silent.count > 0 {
-		counts = append(counts, lowerFirst(silent.label)+" "+formatCount(silent.count))
+		counts = append(counts, text.LowerFirst(silent.label)+" "+formatCount(silent.count))
 	}
 
 	return counts
@@ -462,5 +462,3 @@ func formatCount(n int) string {
 	}
 	return fmt.Sprintf("%02d (%s)", n, numberInWords(n))
 }
-
-func lowerFirst(s string) string { return text.LowerFirst(s) }

@@ -14,6 +14,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/text"
 )
 
 // Resolution returns the draft of the resolution on a matter that was decided without a text, such as an election. It states
@@ -125,14 +126,14 @@ func articleText(matter meeting.Matter, question string) string {
 	case len(plan.Poll.Grades) > 0:
 		return "Xác nhận kết quả “" + question + "” như sau:"
 	case len(winners) > 0 && matter.Kind == meeting.Election:
-		text := "Xác nhận kết quả “" + question + "”. Người trúng cử: " + strings.Join(winners, "; ") + "."
+		sentence := "Xác nhận kết quả “" + question + "”. Người trúng cử: " + strings.Join(winners, "; ") + "."
 		if strings.HasPrefix(question, "Bầu ") && !strings.Contains(plan.Question, "?") {
-			text = "Xác nhận kết quả " + lowerFirst(question) + " đối với: " + strings.Join(winners, "; ") + "."
+			sentence = "Xác nhận kết quả " + text.LowerFirst(question) + " đối với: " + strings.Join(winners, "; ") + "."
 		}
 		if len(winners) < matter.Seats {
-			text += fmt.Sprintf(" Còn %d/%d vị trí chưa bầu được.", matter.Seats-len(winners), matter.Seats)
+			sentence += fmt.Sprintf(" Còn %d/%d vị trí chưa bầu được.", matter.Seats-len(winners), matter.Seats)
 		}
-		return text
+		return sentence
 	case len(winners) > 0:
 		return "Về “" + question + "”, chọn: " + strings.Join(winners, "; ") + "."
 	case decisionWording.MatchString(question) && !openQuestionWording.MatchString(question) && !strings.Contains(plan.Question, "?"):

@@ -15,6 +15,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/text"
 )
 
 // VoteProtocol returns the protocol of a vote: the counting record of a secret vote, or the result record of an open one.
@@ -337,7 +338,7 @@ func (v Vote) earlierResultText(earlier poll.Result) string {
 			counts = nil
 			for g, n := range was.Grades {
 				grade := v.translatePhrase(grades[g].LabelPhrase())
-				counts = append(counts, fmt.Sprintf("%s %d", lowerFirst(grade), n))
+				counts = append(counts, fmt.Sprintf("%s %d", text.LowerFirst(grade), n))
 			}
 		}
 

@@ -1,6 +1,7 @@
 package agenda
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -449,10 +450,7 @@ func PersonRowOf(p meeting.Participant) device.PersonRow {
 
 // ParticipantsByPrecedence returns a meeting's participants sorted by precedence, name and ID.
 func ParticipantsByPrecedence(s meeting.State) []meeting.Participant {
-	out := make([]meeting.Participant, 0, len(s.People))
-	for _, p := range s.People {
-		out = append(out, p)
-	}
+	out := slices.Collect(maps.Values(s.People))
 	text.SortPeople(out, func(p meeting.Participant) (int, string, string) { return p.Order, p.Name, string(p.Person) })
 	return out
 }

@@ -1,6 +1,7 @@
 package reflow
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"unicode"
@@ -104,7 +105,7 @@ func (p *page) continuesParagraph(para paragraph, l line) bool {
 	case definiteMarker:
 		return false
 	case maybeMarker: // an ambiguous number continues the paragraph if it is not indented
-		return abs(l.box.Left()-last.box.Left()) < 0.5*l.height
+		return math.Abs(l.box.Left()-last.box.Left()) < 0.5*l.height
 	}
 
 	// An indented line starts a new paragraph.
@@ -112,7 +113,7 @@ func (p *page) continuesParagraph(para paragraph, l line) bool {
 }
 
 func haveSameCentre(a, b pagetext.Box, lineHeight float64) bool {
-	return abs(a.Centre()-b.Centre()) < lineHeight/2
+	return math.Abs(a.Centre()-b.Centre()) < lineHeight/2
 }
 
 // nextWordWouldFit reports whether the first word of the next line would have fitted at the end of the paragraph's last
@@ -130,7 +131,7 @@ func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 			continue
 		}
 
-		isNear := abs(l.box.Top()-last.box.Top()) < 40*p.bodyLineHeight
+		isNear := math.Abs(l.box.Top()-last.box.Top()) < 40*p.bodyLineHeight
 		if isNear && l.box.OverlapsHorizontally(last.box) && l.box.Left() < last.box.Right() {
 			right = max(right, l.box.Right())
 		}
@@ -139,8 +140,6 @@ func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 	const slack = 1.2 // in line heights
 	return last.box.Right()+0.3*last.height+next.wordWidths[0]+slack*last.height < right
 }
-
-func abs(v float64) float64 { return max(v, -v) }
 
 // toBlock converts the paragraph to a block.
 func (g paragraph) toBlock(p *page) Block {

@@ -1,6 +1,7 @@
 package reflow
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"unicode"
@@ -39,7 +40,7 @@ func (p *page) markWrappedCells() {
 		}
 		l.inTable = slices.ContainsFunc(p.lines[:i], func(o line) bool {
 			gap := l.box.Top() - o.box.Bottom()
-			return o.inTable && abs(o.box.Left()-l.box.Left()) < 0.5*l.height && gap > -0.5*l.height && gap < 0.35*l.height
+			return o.inTable && math.Abs(o.box.Left()-l.box.Left()) < 0.5*l.height && gap > -0.5*l.height && gap < 0.35*l.height
 		})
 	}
 }

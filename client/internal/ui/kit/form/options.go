@@ -1,6 +1,8 @@
 package form
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -78,12 +80,7 @@ func (o *OptionGroup) redraw() {
 
 // SelectedIndex returns the index of the first selected option, or -1.
 func (o *OptionGroup) SelectedIndex() int {
-	for i, on := range o.Selected {
-		if on {
-			return i
-		}
-	}
-	return -1
+	return slices.Index(o.Selected, true)
 }
 
 // Object returns the options under a label.
