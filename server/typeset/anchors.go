@@ -79,7 +79,7 @@ var blankPattern = regexp.MustCompile(`(Số:|ngày|tháng|năm) (?:20)?(?:…|\
 func (d *Doc) drawLetterheadLine(x, y, width float64, text, style string, leaveBlanks bool) {
 	matches := blankPattern.FindAllStringSubmatchIndex(text, -1)
 	if !leaveBlanks || matches == nil {
-		d.DrawTextInBox(x, y, width, text, style, letterheadFontSize, "C")
+		d.DrawTextInBox(x, y, width, text, style, letterheadFontSize)
 		return
 	}
 

@@ -1,6 +1,7 @@
 package typeset
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -14,12 +15,9 @@ type Letterhead struct {
 	Subject  []string
 	Superior []string // name lines of the superior body; none for a city's committee
 	Issuer   []string // name lines of the issuing body, in capitals
-	Number   string   // such as "12/TTr-STC"; if empty, a blank is left before Symbol
-	Symbol   string   // such as "/NQ-HĐND", used while the number is not yet assigned
-	Place    string
-	Date     time.Time // the zero time leaves the date blank
-	DateLine string    // replaces Place and Date; if set, the number line is omitted unless Number or Symbol is set
-	Draft    bool      // adds the draft stamp under the number
+	Number   string   // such as "12/TTr-STC"
+	DateLine string   // place and date; if set, the number line is omitted unless Number is set
+	Draft    bool     // adds the draft stamp under the number
 	// Unnumbered omits the number, place and date, for forms that have the place and date at the end.
 	Unnumbered bool
 	// LeaveBlanks replaces the dots that stand for the number, day, month or year with empty spaces, which the clerk
@@ -50,15 +48,11 @@ func (d *Doc) DrawLetterhead(h Letterhead) {
 		return
 	}
 
-	if h.Number+h.Symbol != "" || h.DateLine == "" { // a list has a date but no number
-		d.drawLetterheadLine(d.LeftMargin(), bottom, leftW, "Số: "+h.numberText(), "", h.LeaveBlanks)
+	if h.Number != "" || h.DateLine == "" { // a list has a date but no number
+		d.drawLetterheadLine(d.LeftMargin(), bottom, leftW, "Số: "+cmp.Or(h.Number, "         "), "", h.LeaveBlanks)
 	}
 
-	when := h.DateLine
-	if when == "" {
-		when = placeAndDate(h.Place, h.Date)
-	}
-
+	when := cmp.Or(h.DateLine, placeAndDate("", time.Time{}))
 	d.drawLetterheadLine(d.LeftMargin()+leftW, bottom, d.ContentWidth()-leftW, when, "I", h.LeaveBlanks)
 	d.y = d.drawIssuerColumn(bottom+lh, h.Subject, "")
 	if h.Draft {
@@ -74,26 +68,19 @@ func (d *Doc) drawIssuerColumn(y float64, lines []string, style string) float64 
 	width := d.ContentWidth() * issuerWidthFraction
 	for _, line := range lines {
 		for _, part := range d.WrapText(line, style, nationalTitleFontSize, width) {
-			d.DrawTextInBox(d.LeftMargin(), y, width, part, style, nationalTitleFontSize, "C")
+			d.DrawTextInBox(d.LeftMargin(), y, width, part, style, nationalTitleFontSize)
 			y += LineHeight(letterheadFontSize) - 0.4
 		}
 	}
 	return y
 }
 
-func (h Letterhead) numberText() string {
-	if h.Number != "" {
-		return h.Number
-	}
-	return "         " + h.Symbol
-}
-
 // drawNationalTitle draws the national title and the underlined motto, and returns the y position below them.
 func (d *Doc) drawNationalTitle(y, x, width float64) float64 {
 	const name, motto = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "Độc lập - Tự do - Hạnh phúc"
 	lh := LineHeight(letterheadFontSize) - 0.4
-	d.DrawTextInBox(x, y, width, name, "B", nationalTitleFontSize, "C")
-	d.DrawTextInBox(x, y+lh, width, motto, "B", letterheadFontSize, "C")
+	d.DrawTextInBox(x, y, width, name, "B", nationalTitleFontSize)
+	d.DrawTextInBox(x, y+lh, width, motto, "B", letterheadFontSize)
 	w := d.TextWidth(motto, "B", letterheadFontSize)
 	d.drawHorizontalLine(x+(width-w)/2, y+2*lh+0.4, w)
 	return y + 2*lh + 2.6
@@ -111,7 +98,7 @@ func (d *Doc) drawDraftMark(center, y float64) {
 	d.pdf.SetLineWidth(0.3)
 	d.pdf.SetDrawColor(0, 0, 0)
 	d.pdf.Rect(center-w/2, y, w, LineHeight(size)+1, "D")
-	d.DrawTextInBox(center-w/2, y+0.5, w, text, "B", size, "C")
+	d.DrawTextInBox(center-w/2, y+0.5, w, text, "B", size)
 	d.y = y + LineHeight(size) + 1
 }
 
@@ -130,7 +117,7 @@ func (d *Doc) DrawPlaceAndDate(place string, date time.Time) {
 	d.extendDeferredBlock(LineHeight(letterheadFontSize), func() {
 		half := d.ContentWidth() / 2
 		d.EnsureSpace(LineHeight(letterheadFontSize))
-		d.DrawTextInBox(d.LeftMargin()+half, d.y, half, placeAndDate(place, date), "I", letterheadFontSize, "C")
+		d.DrawTextInBox(d.LeftMargin()+half, d.y, half, placeAndDate(place, date), "I", letterheadFontSize)
 		d.y += LineHeight(letterheadFontSize)
 	})
 }
@@ -290,13 +277,13 @@ func (d *Doc) DrawSignatureBlock(s Signature) {
 	page := d.pdf.PageNo()
 
 	for _, line := range s.Lines {
-		d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, line, "B", letterheadFontSize, "C")
+		d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, line, "B", letterheadFontSize)
 		y += lh
 	}
 
 	d.setChairAnchors(d.LeftMargin()+(half+d.ContentWidth())/2, y)
 	y += signatureSpace
-	d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, s.Name, "B", letterheadFontSize+0.5, "C")
+	d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, s.Name, "B", letterheadFontSize+0.5)
 	d.drawRecipients(s.Recipients, half) // last, because a very long list continues on the next page
 
 	if d.pdf.PageNo() == page {
@@ -346,17 +333,17 @@ func (d *Doc) DrawSignatureOnRight(s Signature) {
 	half := d.ContentWidth() / 2
 	x := d.LeftMargin() + half
 	for _, line := range s.Lines {
-		d.DrawTextInBox(x, d.y, half, line, "B", letterheadFontSize, "C")
+		d.DrawTextInBox(x, d.y, half, line, "B", letterheadFontSize)
 		d.y += lh
 	}
 
 	if s.Note != "" {
-		d.DrawTextInBox(x, d.y, half, s.Note, "I", letterheadFontSize-1, "C")
+		d.DrawTextInBox(x, d.y, half, s.Note, "I", letterheadFontSize-1)
 		d.y += lh
 	}
 
 	d.y += signatureSpace
-	d.DrawTextInBox(x, d.y, half, s.Name, "B", letterheadFontSize+0.5, "C")
+	d.DrawTextInBox(x, d.y, half, s.Name, "B", letterheadFontSize+0.5)
 	d.y += lh
 }
 
@@ -377,7 +364,7 @@ func (d *Doc) DrawTwoSignatures(left, right Signature) {
 	for i, s := range []Signature{left, right} {
 		x, y := d.LeftMargin()+float64(i)*half, top
 		for _, line := range s.Lines {
-			d.DrawTextInBox(x, y, half, line, "B", letterheadFontSize, "C")
+			d.DrawTextInBox(x, y, half, line, "B", letterheadFontSize)
 			y += lh
 		}
 
@@ -388,7 +375,7 @@ func (d *Doc) DrawTwoSignatures(left, right Signature) {
 		}
 
 		y += signatureSpace
-		d.DrawTextInBox(x, y, half, s.Name, "B", letterheadFontSize+0.5, "C")
+		d.DrawTextInBox(x, y, half, s.Name, "B", letterheadFontSize+0.5)
 		bottom = max(bottom, y+lh)
 	}
 

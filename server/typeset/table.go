@@ -12,7 +12,6 @@ type Column struct {
 // Row is a row of a table.
 type Row struct {
 	Cells []string
-	Style string // "", "B", "I"
 }
 
 // Table describes a table. Its header is repeated on every page.
@@ -163,7 +162,7 @@ func (s *tableWriter) layOutRow(r Row) (cells [][][]word, height float64) {
 	cells = make([][][]word, len(s.widths))
 	height = s.t.MinRowHeight
 	for i, text := range r.Cells {
-		cells[i] = s.wrap(text, r.Style, s.widths[i])
+		cells[i] = s.wrap(text, "", s.widths[i])
 		height = max(height, float64(len(cells[i]))*s.d.lineSpacing(s.t.Size)+2*cellPad)
 	}
 

@@ -89,11 +89,10 @@ func (d *Doc) DrawTextAt(x, y float64, text, style string, size float64) float64
 	return d.TextWidth(text, style, size)
 }
 
-// DrawTextInBox draws one line of text in a box of the given width. The alignment is "L" (left), "C" (centre) or "R"
-// (right).
-func (d *Doc) DrawTextInBox(x, y, width float64, text, style string, size float64, align string) {
+// DrawTextInBox draws one line of text, centred in a box of the given width.
+func (d *Doc) DrawTextInBox(x, y, width float64, text, style string, size float64) {
 	d.drawDeferredContent()
-	d.drawAlignedText(x, y, width, text, style, size, align)
+	d.drawAlignedText(x, y, width, text, style, size, "C")
 }
 
 // word is an unbreakable run of text in one style.

@@ -83,7 +83,7 @@ func (s SeatCards) drawPoster(d *typeset.Doc) error {
 	top := 18.0
 	line := func(text, style string, size float64, limit int) {
 		for _, l := range wrapToWidth(d, typeset.Sanitize(text), style, size, wide, limit) {
-			d.DrawTextInBox(left, top, wide, l, style, size, "C")
+			d.DrawTextInBox(left, top, wide, l, style, size)
 			top += typeset.LineHeight(size)
 		}
 	}
