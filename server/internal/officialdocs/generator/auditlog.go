@@ -1,7 +1,6 @@
 package generator
 
 import (
-	"encoding/csv"
 	"io"
 	"strconv"
 	"time"
@@ -20,29 +19,15 @@ type AuditLog struct {
 	Translate func(key string, values ...any) string
 }
 
-// writeCSV writes a heading and then the rows, with a byte order mark, so that spreadsheets read them as UTF-8.
+// writeCSV writes a heading and then the rows.
 func (l AuditLog) writeCSV(w io.Writer, title string, writeRows func(row func(cells ...string))) error {
-	if _, err := io.WriteString(w, "\ufeff"); err != nil {
-		return err
-	}
-
-	out := csv.NewWriter(w)
-	out.UseCRLF = true
-	row := func(cells ...string) {
-		for i, c := range cells {
-			cells[i] = escapeFormula(c)
-		}
-		_ = out.Write(cells) // reported by Error
-	}
-
-	row(title, l.Room)
-	row(l.Translate("sign_ins.made"), l.time(l.Made))
-	row(l.Translate("sign_ins.head"), l.Head)
-	row("")
-	writeRows(row)
-	out.Flush()
-
-	return out.Error()
+	return writeCSV(w, func(row func(...string)) {
+		row(title, l.Room)
+		row(l.Translate("sign_ins.made"), l.time(l.Made))
+		row(l.Translate("sign_ins.head"), l.Head)
+		row("")
+		writeRows(row)
+	})
 }
 
 // CSV writes the records with the columns of the audit log.

@@ -225,25 +225,15 @@ func (v Vote) resultRows() []resultRow {
 	return out
 }
 
-// CSV writes the result with a byte order mark, so that spreadsheets read it as UTF-8. Cells are escaped against
-// formula injection.
+// CSV writes the result for a spreadsheet. It returns ErrNoResult if the vote has none.
 func (v Vote) CSV(w io.Writer) error {
 	if v.Result.Verdict == "" {
 		return ErrNoResult
 	}
-	if _, err := io.WriteString(w, "\ufeff"); err != nil {
-		return err
-	}
+	return writeCSV(w, v.writeRows)
+}
 
-	out := csv.NewWriter(w)
-	out.UseCRLF = true
-	row := func(cells ...string) {
-		for i, c := range cells {
-			cells[i] = escapeFormula(c)
-		}
-		_ = out.Write(cells) // reported by Error
-	}
-
+func (v Vote) writeRows(row func(cells ...string)) {
 	r := v.Result
 	row(v.Translate("vote.title"), v.Voting.Plan.Question)
 	row(v.Translate("vote.record.result"), v.resultSentence(r))
@@ -303,6 +293,23 @@ func (v Vote) CSV(w io.Writer) error {
 		row("")
 		row(v.Translate("vote.check_code"), v.Digest)
 	}
+}
+
+// writeCSV writes the rows with a byte order mark, so that spreadsheets read them as UTF-8. Cells are escaped against formula
+// injection.
+func writeCSV(w io.Writer, writeRows func(row func(cells ...string))) error {
+	if _, err := io.WriteString(w, "\ufeff"); err != nil {
+		return err
+	}
+
+	out := csv.NewWriter(w)
+	out.UseCRLF = true
+	writeRows(func(cells ...string) {
+		for i, c := range cells {
+			cells[i] = escapeFormula(c)
+		}
+		_ = out.Write(cells) // reported by Error
+	})
 
 	out.Flush()
 	return out.Error()
