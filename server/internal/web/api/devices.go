@@ -88,8 +88,13 @@ func (h *PeopleHandler) reportLostDevice(r httpx.Request) error {
 		return nil
 	}
 
+	return h.logEndedSession(r, protocol.DeviceLost, p, session)
+}
+
+// logEndedSession records in the sign-in log that the caller has ended a session of p.
+func (h *PeopleHandler) logEndedSession(r httpx.Request, what string, p roster.Person, session account.Session) error {
 	record := protocol.SignInRecord{
-		What:   protocol.DeviceLost,
+		What:   what,
 		Person: string(p.ID),
 		Name:   p.Name,
 		Device: session.Device,
@@ -198,15 +203,7 @@ func (h *PeopleHandler) signOutDevice(r httpx.Request) error {
 		return err
 	}
 
-	record := protocol.SignInRecord{
-		What:   protocol.SignedOut,
-		Person: string(p.ID),
-		Name:   p.Name,
-		Device: session.Device,
-		By:     r.Caller.Person.Name,
-	}
-
-	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
+	return h.logEndedSession(r, protocol.SignedOut, p, session)
 }
 
 // saveDeviceReport handles a request in which a device tells the server about the documents that it has downloaded, and

@@ -177,12 +177,7 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 
 	cmd, err := meeting.DecodeCommand(m.Body)
 	if err != nil {
-		var refused *meeting.Refusal
-		if errors.As(err, &refused) {
-			refuse(string(refused.Code), refused.What)
-		} else {
-			refuse(protocol.CodeInvalid, "body")
-		}
+		refuse(decodingRefusal(err))
 		return nil
 	}
 
@@ -271,12 +266,7 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 
 	cmd, err := task.DecodeCommand(m.Body)
 	if err != nil {
-		var refused *meeting.Refusal
-		if errors.As(err, &refused) {
-			refuse(string(refused.Code), refused.What)
-		} else {
-			refuse(protocol.CodeInvalid, "body")
-		}
+		refuse(decodingRefusal(err))
 		return nil
 	}
 
@@ -304,4 +294,12 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 	}
 
 	return nil
+}
+
+// decodingRefusal returns the refusal of a command that cannot be decoded.
+func decodingRefusal(err error) (code, what string) {
+	if refused, ok := errors.AsType[*meeting.Refusal](err); ok {
+		return string(refused.Code), refused.What
+	}
+	return protocol.CodeInvalid, "body"
 }
