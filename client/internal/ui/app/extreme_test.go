@@ -73,7 +73,7 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 	})
 }
 
-func TestNothingIsWiderThanASmallPhone(t *testing.T) {
+func TestNothingFitsWidthASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, scale := range []float32{1, 2} {
 		t.Run(fmt.Sprint(scale), func(t *testing.T) {

@@ -154,8 +154,8 @@ func (s *Shell) ColumnPage(title string, scroll *widget.Scroll, width float32, o
 // IsCompact reports whether the window is too narrow for a rail. The top view is drawn again when this changes.
 func (s *Shell) IsCompact() bool { return s.navigationForm() == pane.NavigationBottomBar }
 
-// IsWiderThan reports whether the window has at least the given width, which is stated for 100 % scale.
-func (s *Shell) IsWiderThan(width float32) bool {
+// FitsWidth reports whether the window has at least the given width, which is stated for 100 % scale.
+func (s *Shell) FitsWidth(width float32) bool {
 	return s.Window.Canvas().Size().Width >= theme.Scaled(width)
 }
 

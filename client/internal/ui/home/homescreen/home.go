@@ -61,7 +61,7 @@ func (v *Page) Model() any {
 		HasWaitingBar: v.Shell.HasFooter(),
 	}
 
-	v.data.IsWide = v.Shell.IsWiderThan(pane.MinWidthForSidebar)
+	v.data.IsWide = v.Shell.FitsWidth(pane.MinWidthForSidebar)
 	for _, e := range reading.Started[:min(len(reading.Started), maxStartedRows)] {
 		e.Document = withoutProgress(e.Document)
 		v.data.Started = append(v.data.Started, e)

@@ -95,7 +95,7 @@ func (v *Page) Back() bool {
 }
 
 func (v *Page) hasStepBack() bool {
-	itemHidesList := v.showsItem && !v.Shell.IsWiderThan(minSplitWidth)
+	itemHidesList := v.showsItem && !v.Shell.FitsWidth(minSplitWidth)
 	return itemHidesList || (v.tab != TabAgenda && v.Shell.IsCompact())
 }
 
@@ -225,7 +225,7 @@ func (v *Page) SelectedItem() agenda.ItemRow {
 func (v *Page) selectItem(id meeting.ItemID) {
 	v.tab = TabAgenda
 	v.chosenItem = id
-	v.showsItem = !v.Shell.IsWiderThan(minSplitWidth)
+	v.showsItem = !v.Shell.FitsWidth(minSplitWidth)
 	v.scroll.ScrollToTop()
 	if id == v.view.CurrentItem && !v.showsItem {
 		v.chosenItem = ""
@@ -255,7 +255,7 @@ func (v *Page) buildBody() fyne.CanvasObject {
 		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.section.Draw()...)
 	case len(v.view.Items) == 0:
 		return v.buildList()
-	case v.Shell.IsWiderThan(minSplitWidth):
+	case v.Shell.FitsWidth(minSplitWidth):
 		return container.New(splitLayout{}, v.buildList(), widget.Divider(), v.buildItem())
 	case v.showsItem:
 		return v.buildItem()

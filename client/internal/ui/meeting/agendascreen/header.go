@@ -181,15 +181,15 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 	}
 
 	switch {
-	case v.desk != nil && v.Shell.IsWiderThan(pane.MinWidthForSidebar):
+	case v.desk != nil && v.Shell.FitsWidth(pane.MinWidthForSidebar):
 		h.Actions = buttons
 		h.OneLineTitle = true
-	case v.Shell.IsWiderThan(minWidthBesideButtons + reserved):
+	case v.Shell.FitsWidth(minWidthBesideButtons + reserved):
 		h.Actions = []fyne.CanvasObject{container.New(minWidthLayout(reserved), widget.Row(8, -1, buttons...))}
 	case len(buttons) > 0:
 		const minWidthForTwoButtons = 330
 		isMeetingDay := agenda.IsSittingInProgress(v.view.Phase) || v.view.CheckIn.NeedsCheckIn()
-		if len(buttons) == 1 && isMeetingDay && v.Shell.IsWiderThan(minWidthForTwoButtons) {
+		if len(buttons) == 1 && isMeetingDay && v.Shell.FitsWidth(minWidthForTwoButtons) {
 			// The other button may come at any time, and must not move this one.
 			buttons = append(buttons, widget.Column(0))
 			if nextStep(v.view) != stepNone {

@@ -75,7 +75,7 @@ func (v *Page) withFollowButton(card fyne.CanvasObject) fyne.CanvasObject {
 	}
 	follow := func() { v.Shell.Go(route.PresentedPage{Meeting: v.MeetingID}) }
 	v.followButton = widget.NewButton(i18n.T(string(stepFollow)), widget.ButtonTinted, follow)
-	if !v.Shell.IsWiderThan(pane.MinWidthForSidebar) {
+	if !v.Shell.FitsWidth(pane.MinWidthForSidebar) {
 		return widget.Column(theme.Gap, card, v.followButton)
 	}
 	return widget.Row(theme.Gap, 0, card, v.followButton)
@@ -102,7 +102,7 @@ func (v *Page) buildDocuments(i agenda.ItemRow) []fyne.CanvasObject {
 	}
 
 	size := fyne.NewSize(148, 178)
-	if v.Shell.IsWiderThan(minLargeCoverWidth) {
+	if v.Shell.FitsWidth(minLargeCoverWidth) {
 		size = fyne.NewSize(186, 222)
 	}
 

@@ -132,7 +132,7 @@ func (v *Page) buildList() fyne.CanvasObject {
 
 		rows[i.ID] = row
 		objects = append(objects, row.card)
-		if i.ID == v.openingItem && i.CanReadDocuments && !v.Shell.IsWiderThan(minSplitWidth) {
+		if i.ID == v.openingItem && i.CanReadDocuments && !v.Shell.FitsWidth(minSplitWidth) {
 			objects = append(objects, v.buildDocumentLinks(i)...)
 		}
 	}

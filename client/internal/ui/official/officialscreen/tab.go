@@ -186,9 +186,9 @@ func (t *tab) hasText() bool {
 	return t.isSingle || wasHeld(t.meeting) || t.doc.ref.Type == official.Invitation || !t.doc.view.IsGenerated
 }
 
-func (t *tab) hasList() bool { return t.Shell.IsWiderThan(minWidthForList) && !t.Shell.IsCramped() }
+func (t *tab) hasList() bool { return t.Shell.FitsWidth(minWidthForList) && !t.Shell.IsCramped() }
 
-func (t *tab) isWide() bool { return t.Shell.IsWiderThan(minWidthForPage) && !t.Shell.IsCramped() }
+func (t *tab) isWide() bool { return t.Shell.FitsWidth(minWidthForPage) && !t.Shell.IsCramped() }
 
 // detailsModel is the model of the selected document's details, and of the notices below its editor.
 type detailsModel struct {

@@ -66,7 +66,7 @@ func (p *panes) isPortrait() bool {
 
 func (p *panes) showsBoth() bool {
 	const minWidth = 720 // at 100 % scale
-	return p.env.Shell.IsWiderThan(minWidth)
+	return p.env.Shell.FitsWidth(minWidth)
 }
 
 func (p *panes) Model() any {

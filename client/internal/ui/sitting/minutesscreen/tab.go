@@ -105,7 +105,7 @@ func (v *tab) Refresh() {
 	v.refreshConclusion()
 	m := layoutModel{
 		canTakeNotes: v.notesView.CanTakeNotes,
-		isWide:       v.Shell.IsWiderThan(minWidthForColumns),
+		isWide:       v.Shell.FitsWidth(minWidthForColumns),
 		isCramped:    v.Shell.IsCramped(),
 	}
 	if !m.isWide {
