@@ -27,6 +27,8 @@ func (w *Window) ExpectSnapshot(name string) {
 func (w *Window) CheckLayouts(name string, open func()) {
 	w.T.Helper()
 	if !uitest.ComparesScreenshots {
+		w.Restart()
+		open() // a test goes on from there
 		return
 	}
 
