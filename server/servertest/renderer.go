@@ -33,6 +33,10 @@ import (
 // TitlePrefixNoText is the title prefix for documents whose pages have no text.
 const TitlePrefixNoText = "scan"
 
+// TitlePrefixFailingText is the title prefix for documents whose text cannot be extracted. The server then stops preparing their
+// pages in the background, which makes a document with thousands of pages cheap.
+const TitlePrefixFailingText = "failing"
+
 // TitlePrefixLargeImages is a title prefix for fake documents. With this prefix, page images have a realistic size:
 // about 120 kB at a width of 1600 pixels.
 const TitlePrefixLargeImages = "dense"
@@ -326,6 +330,9 @@ func (Renderer) Text(_ context.Context, file string, page int) (document.Text, e
 	}
 	if strings.HasPrefix(title, TitlePrefixNoText) {
 		return document.Text{}, nil
+	}
+	if strings.HasPrefix(title, TitlePrefixFailingText) {
+		return document.Text{}, errors.New("cannot extract the text")
 	}
 	if own := strings.Fields(title); own[0] == TitlePrefixTopicPerPage && page < len(own) {
 		return pageTextAbout(own[page]), nil
