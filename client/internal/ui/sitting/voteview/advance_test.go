@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 )
 
 const advanceQuestion = "Cho ý kiến về báo cáo"
@@ -26,7 +27,7 @@ var openInAdvance = meeting.OpenVote{Item: apptest.ReportItem, Vote: "advance"}
 func TestOpenVoteInAdvanceIsAnsweredAndClosed(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		const remark = "Chưa rõ nguồn vốn"
-		r.PublishMeeting()
+		r.PublishWithoutDocuments()
 		r.Do(apptest.Secretary, prepareInAdvance(), openInAdvance)
 
 		w := r.Open(apptest.Member)
@@ -76,7 +77,7 @@ func TestVoteInAdvanceGivesWayToTheSitting(t *testing.T) {
 
 func TestPreparedVoteInAdvanceCanOnlyBeRemoved(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		r.PublishMeeting()
+		r.PublishWithoutDocuments()
 		r.Do(apptest.Secretary, prepareInAdvance())
 
 		w := r.Open(apptest.Secretary, apptest.Mouse)
@@ -90,5 +91,27 @@ func TestPreparedVoteInAdvanceCanOnlyBeRemoved(t *testing.T) {
 		if votes := r.State().Contents[apptest.ReportItem].Votes; len(votes) > 0 {
 			r.T.Errorf("the vote is still there: %+v", votes)
 		}
+	})
+}
+
+func TestRemarkInAdvanceIsKeptWhileALiveVoteIsAnswered(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		const remark = "Chưa rõ nguồn vốn"
+		r.OpenSittingWithoutDocuments()
+		r.Do(apptest.Secretary, prepareInAdvance(), openInAdvance)
+		w := r.Open(apptest.Member)
+		w.Go(advanceItem)
+		w.Tap(advanceQuestion)
+		tap(w, "vote.option.disagree")
+		w.Fill(i18n.T("vote.remark"), remark)
+
+		openVote(r, "live", motion())
+		tap(w, "vote.option.approve", "vote.send", "vote.dismiss")
+		expectBallot(r, "live", apptest.Member, "", approve)
+
+		w.Tap(advanceQuestion)
+		tap(w, "vote.send")
+		got, _ := r.State().BallotOf(apptest.ReportItem, "advance", apptest.Member)
+		apptest.ExpectEqual(r, "the ballot in advance", got, poll.Ballot{Marks: []int{1}, Remark: remark})
 	})
 }

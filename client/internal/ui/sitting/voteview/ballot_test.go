@@ -328,6 +328,8 @@ func TestBallotIsMinimizedForItsDocumentAndReturnsOnAReminder(t *testing.T) {
 func disturbBallot(w *apptest.Window, id meeting.VoteID, other poll.Ballot) {
 	w.Do(apptest.ViceChair, meeting.CastVote{Item: item, Vote: id, Ballot: other})
 	w.Disconnect()
+	w.Must(w.Controller.Device.Submit(apptest.MeetingID, meeting.RequestPresenter{Item: item})) // it waits for the connection
+	w.Wait(apptest.ActionTime)
 	w.Reconnect()
 	w.Do(apptest.Chair, meeting.ExtendVote{Item: item, Vote: id, Until: time.Now().Add(time.Hour)})
 	w.Do(apptest.Chair, meeting.RemindVoters{Item: item, Vote: id})
@@ -479,5 +481,63 @@ func TestVoteOfAnotherSittingIsABannerThatNamesItsMeeting(t *testing.T) {
 
 		tap(w, "vote.return")
 		expectForm(w, page, origin)
+	})
+}
+
+func TestVoteOfAnotherSittingWaitsForTheBallotThatIsFilledIn(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		openVote(r, "v1", election(3, sampleNames))
+		w := r.Open(apptest.Member, apptest.Portrait)
+		tapAnswers(w, 0, 2)
+		before := answers(w)
+
+		openOtherSitting(r)
+		r.DoIn("other", apptest.Guest,
+			meeting.PrepareVote{Item: "x", Vote: "v2", Plan: motionOn("Thông qua quy hoạch")},
+			meeting.OpenVote{Item: "x", Vote: "v2"},
+			meeting.CloseVote{Item: "x", Vote: "v2"},
+		)
+		r.DoIn("other", apptest.Guest, meeting.AnnounceVote{Item: "x", Vote: "v2"})
+		expectForm(w, page, question)
+		if !slices.Equal(before, answers(w)) {
+			r.T.Error("the answers were replaced")
+		}
+
+		tap(w, "vote.go_on", "vote.send")
+		expectBallot(r, "v1", apptest.Member, "", 0, 2)
+	})
+}
+
+func TestRemarkHasSeveralLinesALimitAndIsSentOnlyWithAChoiceThatAcceptsIt(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		plan := motion()
+		plan.Poll.Options = poll.StandardAnswers(poll.AnswerSetOpinion, true)
+		openVote(r, "v1", plan)
+		w := r.Open(apptest.Member)
+		label := i18n.T("vote.remark")
+
+		tap(w, "vote.option.disagree")
+		w.Canvas.Focus(w.Field(label).Focusable())
+		typeText(w, "Một\nHai\n")
+		expectBallot(r, "v1", apptest.Member, "")
+		if height := w.Field(label).Size().Height; height < 3*widget.ButtonHeightNormal {
+			r.T.Errorf("the field is %v high", height)
+		}
+
+		tap(w, "vote.choose_again", "vote.option.other_opinion")
+		apptest.ExpectEqual(r, "the remark with another choice", w.Field(label).Text(), "Một\nHai\n")
+		tap(w, "vote.send")
+		expectBallot(r, "v1", apptest.Member, "Một\nHai", 2)
+
+		tap(w, "vote.change", "vote.option.disagree")
+		apptest.ExpectEqual(r, "the remark of a changed ballot", w.Field(label).Text(), "Một\nHai")
+		w.Fill(label, strings.Repeat("dài ", poll.MaxRemarkLen))
+		tap(w, "vote.send")
+		w.ExpectText(i18n.T("vote.remark_long", poll.MaxRemarkLen, 4*poll.MaxRemarkLen-1))
+
+		tap(w, "vote.choose_again", "vote.option.agree", "vote.send")
+		expectBallot(r, "v1", apptest.Member, "", 0)
 	})
 }

@@ -2,6 +2,7 @@ package voteview_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,21 +15,25 @@ import (
 	"phonghop/client/internal/ui/sitting/ballotsheet"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/poll"
 )
 
-var (
-	ballotSizes = []fyne.Size{
-		{Width: 360, Height: 740}, {Width: 740, Height: 360}, // a phone
-		{Width: 1024, Height: 768}, {Width: 1180, Height: 820}, {Width: 768, Height: 1024},
+var ballotSizes = []fyne.Size{
+	{Width: 360, Height: 740}, {Width: 740, Height: 360}, // a phone
+	{Width: 1024, Height: 768}, {Width: 1180, Height: 820}, {Width: 768, Height: 1024},
+}
+
+// ballotDisplays leave the least room for a real ballot. ballotpages_test.go checks its pages on all other displays.
+var ballotDisplays = []uitest.Device{{Language: i18n.Vietnamese, Scale: 2, Sizes: ballotSizes}}
+
+// allDisplays returns ballotSizes in each language and text scale.
+func allDisplays() (devices []uitest.Device) {
+	for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
+		for _, scale := range []float32{1, 1.25, 1.5, 1.75, 2} {
+			devices = append(devices, uitest.Device{Language: language, Scale: scale, Sizes: ballotSizes})
+		}
 	}
-	ballotDisplays = []uitest.Device{
-		{Language: i18n.Vietnamese, Scale: 1, Sizes: ballotSizes},
-		{Language: i18n.Vietnamese, Scale: 1.5, Sizes: ballotSizes},
-		{Language: i18n.Vietnamese, Scale: 2, Sizes: ballotSizes},
-		{Language: i18n.English, Scale: 2, Sizes: ballotSizes},
-	}
-)
+	return devices
+}
 
 func expectLayout(w *apptest.Window, display string) {
 	w.T.Helper()
@@ -57,17 +62,17 @@ func expectAnswersInView(w *apptest.Window, display string) {
 	}
 }
 
-// expectChoicesInView checks on all displays that the answers and a text are in view.
-func expectChoicesInView(w *apptest.Window, text string) {
+// expectChoicesInView checks that the answers and a text are in view.
+func expectChoicesInView(w *apptest.Window, displays []uitest.Device, text string) {
 	w.T.Helper()
-	w.ForEachDisplay(ballotDisplays, func(display string) {
+	w.ForEachDisplay(displays, func(display string) {
 		expectAnswersInView(w, display)
 		expectTextInView(w.T, w.Canvas, display, text)
 		expectLayout(w, display)
 	})
 }
 
-// expectKeysInView checks on all displays that the texts with these translation keys are in view.
+// expectKeysInView checks on ballotDisplays that the texts with these translation keys are in view.
 func expectKeysInView(w *apptest.Window, keys ...string) {
 	w.T.Helper()
 	w.ForEachDisplay(ballotDisplays, func(display string) {
@@ -128,7 +133,7 @@ func TestEveryStepOfACrowdedBallotIsInView(t *testing.T) {
 		r.Disconnect()
 		w.Wait(stallDetection)
 		w.ExpectText(i18n.T("vote.round", 2), i18n.T("vote.reminded"), i18n.T("state.offline_short"))
-		expectChoicesInView(w, "Thô")
+		expectChoicesInView(w, ballotDisplays, "Thô")
 
 		tapAnswers(w, abstain)
 		expectConfirmationInView(w, "vote.option.no_vote")
@@ -156,11 +161,11 @@ func TestSecretAnswersAndFourOptionsAreInView(t *testing.T) {
 		plan.Question = sampleQuestion
 		plan.Seconds = 600
 		openVote(r, "secret", plan)
-		expectChoicesInView(w, "Thô")
+		expectChoicesInView(w, ballotDisplays, "Thô")
 		cancelVote(r, "secret")
 
 		openVote(r, "options", listPlan(meeting.TemplateChoiceAmongProposals, apptest.NumberedNames("Phương án", 4)))
-		expectChoicesInView(w, "Thô")
+		expectChoicesInView(w, ballotDisplays, "Thô")
 	})
 }
 
@@ -170,7 +175,7 @@ func TestListsWithTheLongestTextsAreNotClipped(t *testing.T) {
 		r.OpenSittingWithoutDocuments()
 		w := r.Open(apptest.Member)
 
-		labels := append(apptest.NumberedNames(longName, 5), strings.Repeat("ượng", poll.MaxOptionLabelLen/4))
+		labels := slices.Concat(apptest.NumberedNames(longName, 40), apptest.NumberedNames(strings.Repeat("ượng", 74), 40))
 		for id, plan := range map[meeting.VoteID]meeting.VotePlan{"election": election(3, labels), "confidence": confidence(labels)} {
 			plan.Question = longWord
 			openVote(r, id, plan)
@@ -355,5 +360,34 @@ func TestSeenEntriesBelongToOneVoteAndNeedNoPointer(t *testing.T) {
 			reader.PressButton(i18n.T("vote.show_next"))
 		}
 		reader.Find("text " + i18n.T("vote.entries_seen", longListLength))
+	})
+}
+
+func TestFurtherStatesOfABallotAreNotClipped(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		w := r.Open(apptest.Member)
+		plan := motionOn(longQuestion)
+		plan.Poll.AllowRemarks = true
+		openVote(r, "v1", plan)
+
+		tap(w, "vote.option.disapprove")
+		w.CheckCurrentLayout("confirm-remark")
+		r.Disconnect()
+		tap(w, "vote.send")
+		w.CheckCurrentLayout("waiting")
+		r.Reconnect()
+		w.CheckCurrentLayout("counted")
+
+		tap(w, "vote.dismiss")
+		announceVote(r, "v1")
+		expectForm(w, banner)
+		w.CheckCurrentLayout("result-line")
+
+		openVote(r, "v2", motion())
+		r.Do(apptest.Chair, meeting.CloseVote{Item: item, Vote: "v2"})
+		expectForm(w, page, i18n.T("vote.ended"))
+		w.CheckCurrentLayout("ended")
 	})
 }

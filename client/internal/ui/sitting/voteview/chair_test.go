@@ -305,6 +305,7 @@ func TestChairAppointsTellersStartsTheNextRoundAndAnnuls(t *testing.T) {
 		w.CheckCurrentLayout("chair-tallied")
 		tap(w, "vote.chair.announce")
 		w.ExpectText(i18n.T("vote.matter.elected_some", sampleNames[0], 1))
+		w.CheckCurrentLayout("chair-round")
 
 		tap(w, "vote.chair.next_round")
 		w.ExpectText(i18n.T("vote.round", 2), i18n.T("vote.desk.options")+": "+strings.Join(sampleNames[1:3], "; "))
@@ -368,5 +369,21 @@ func TestVotePageAndListWithTheLongestTextsAreNotClipped(t *testing.T) {
 			selectItem(w, budgetTitle)
 			w.Tap(longWord)
 		})
+	})
+}
+
+func TestListSaysWhyAVoteWasNotOpened(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingWithoutDocuments()
+		prepareVote(r, "v1", withoutChair(motion()))
+		r.Do(apptest.Chair, meeting.PoseVote{Item: item, Vote: "v1"})
+		w := r.Open(apptest.Chair)
+		openList(w)
+
+		r.Stall()
+		cancelVote(r, "v1")
+		tap(w, "vote.chair.open")
+		r.Reconnect()
+		w.ExpectText(i18n.Refusal(string(meeting.BadState)))
 	})
 }

@@ -1,6 +1,7 @@
 package voteview_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -102,7 +103,7 @@ func TestVisibleOralVoteIsCorrectedWithoutAQuestion(t *testing.T) {
 		w.Tap(sampleQuestion)
 
 		w.Tap("Phạm Văn Bình")
-		expectChoicesInView(w, "Phạm Văn Bình")
+		expectChoicesInView(w, allDisplays(), "Phạm Văn Bình")
 		tap(w, "vote.option.approve")
 		w.ExpectText(i18n.Join(": ", i18n.T("vote.for.entered"), i18n.T("vote.option.approve")))
 
@@ -116,7 +117,8 @@ func TestManyVotersArePagedOrListedInATable(t *testing.T) {
 	uitest.RequireDesktop(t)
 	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSittingWithoutDocuments()
-		voters := r.AddMembers(apptest.NumberedNames("Đỗ Văn Hưng", 55)...)
+		const count = 105 // three pages; namelist_test.go has a thousand names
+		voters := r.AddMembers(apptest.NumberedNames("Đỗ Văn Hưng", count)...)
 		setPresence(r, attendance.Present, voters...)
 		openVote(r, "v1", motion())
 		castFor(r, "v1", approve, voters...)
@@ -135,7 +137,7 @@ func TestManyVotersArePagedOrListedInATable(t *testing.T) {
 		if n := uitest.CountWholeTableRows(w.Canvas); n < 16 {
 			r.T.Errorf("%d rows are visible, want at least 16", n)
 		}
-		search("do van hung 55")
+		search(fmt.Sprint("do van hung ", count))
 		if n := len(rows()); n != 1 {
 			r.T.Errorf("%d rows match", n)
 		}
@@ -148,16 +150,17 @@ func TestManyVotersArePagedOrListedInATable(t *testing.T) {
 			w.ExpectNoText(hidden)
 		}
 		first := "Đỗ Khắc Tường"
-		last := "Đỗ Văn Hưng 55"
+		last := fmt.Sprint("Đỗ Văn Hưng ", count)
+		const turns = count / 50
 
 		expectOnly(first, last)
-		tap(w, "list.next")
+		tap(w, slices.Repeat([]string{"list.next"}, turns)...)
 		expectOnly(last, first)
 		w.CheckCurrentLayout("names")
-		tap(w, "list.before")
+		tap(w, slices.Repeat([]string{"list.before"}, turns)...)
 		expectOnly(first, last)
 
-		search("do van hung 55")
+		search(fmt.Sprint("do van hung ", count))
 		expectOnly(last, first)
 		tap(w, "vote.chair.table") // rebuilds the page
 		expectOnly(last, first)

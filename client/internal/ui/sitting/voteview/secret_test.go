@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
 	"phonghop/client/internal/ui/app/apptest"
@@ -51,7 +52,15 @@ func expectAnswersLookAlike(w *apptest.Window) {
 	}
 }
 
-func TestSecretBallotLooksTheSameForEveryChoice(t *testing.T) {
+func TestSecretBallotLooksTheSameForEveryChoiceOnAPhone(t *testing.T) {
+	compareSecretChoices(t, apptest.Size(360, 780))
+}
+
+func TestSecretBallotLooksTheSameForEveryChoiceOnATablet(t *testing.T) {
+	compareSecretChoices(t, apptest.Size(1024, 768))
+}
+
+func compareSecretChoices(t *testing.T, size apptest.Option) {
 	uitest.SkipUnderRace(t)
 	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSittingWithoutDocuments()
@@ -59,7 +68,7 @@ func TestSecretBallotLooksTheSameForEveryChoice(t *testing.T) {
 
 		first := map[string][]byte{}
 		for choice, voter := range []meeting.PersonID{apptest.ViceChair, apptest.Reporter, apptest.Member} {
-			w := r.Open(voter, apptest.Phone)
+			w := r.Open(voter, size, func(s *apptest.Setup) { s.Preferences.Scale = 1.5 })
 			compare := func(step string, look []byte) {
 				if choice == 0 {
 					first[step] = look
@@ -74,6 +83,7 @@ func TestSecretBallotLooksTheSameForEveryChoice(t *testing.T) {
 				w.Back()
 				if w.Shell.IsBallotShown() {
 					compare(key+" banner", []byte(expandBanner(w)))
+					compare(key+" banner's pixels", captureBanner(w))
 					tap(w, "common.open")
 				}
 			}
@@ -173,6 +183,7 @@ func TestSecondDeviceIsToldThatTheBallotWasTaken(t *testing.T) {
 
 		r.Do(apptest.Member, meeting.TakeBallot{Item: item, Vote: "v1"})
 		expectForm(w, page, i18n.T("vote.away"), i18n.T("vote.away_help"))
+		w.CheckCurrentLayout("away")
 
 		w = r.Open(apptest.Chair, apptest.Phone)
 		w.Back()
@@ -196,6 +207,7 @@ func TestResultWithAWrongBallotListOutlastsItsItem(t *testing.T) {
 
 		tap(w, "vote.option.approve")
 		w.ExpectText(i18n.T("vote.no_change_later"))
+		w.CheckCurrentLayout("confirm-secret")
 		expectConfirmationInView(w, "vote.option.approve")
 
 		tap(w, "vote.send")
@@ -205,4 +217,22 @@ func TestResultWithAWrongBallotListOutlastsItsItem(t *testing.T) {
 		expectForm(w, page, i18n.T("vote.check.invalid"))
 		w.CheckCurrentLayout("result")
 	})
+}
+
+// captureBanner returns the pixels of the expanded banner. The page below it differs between voters.
+func captureBanner(w *apptest.Window) (pixels []byte) {
+	floating := overlayObjects(w)[0]
+	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(floating)
+	end := at.Add(floating.Size())
+	const corner = 16 // the page shows through the rounded corners
+
+	all := w.Canvas.Capture().(*image.NRGBA)
+	for y := int(at.Y) + corner; y < int(end.Y)-corner; y++ {
+		pixels = append(pixels, all.Pix[all.PixOffset(int(at.X)+corner, y):all.PixOffset(int(end.X)-corner, y)]...)
+	}
+	if len(pixels) == 0 {
+		w.T.Fatal("the banner has no area")
+	}
+
+	return pixels
 }

@@ -175,6 +175,7 @@ func TestTallyFormAsksForTheChairmansVoteOnlyOnATie(t *testing.T) {
 		fillFields(w, "9", "7", "1")
 		w.ExpectText(i18n.T("vote.figures.chairman"))
 		w.ExpectSnapshot("figures")
+		w.CheckCurrentLayout("figures-equal")
 		choose(disapprove)
 		expectSaved(9, poll.ChairmanVotedAgainst)
 

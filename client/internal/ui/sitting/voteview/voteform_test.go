@@ -93,6 +93,7 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 				"a page, other answers and a time limit",
 				func() {
 					w.Fill(i18n.T("vote.desk.page"), " 3 ")
+					w.CheckCurrentLayout("form-about")
 					w.Tap("Đồng ý / Không đồng ý / Phiếu trắng")
 					w.Tap(i18n.T("vote.desk.minutes", 3))
 					tap(w, "vote.desk.hold")
@@ -342,6 +343,7 @@ func TestCommitteeRuleCanBeChosenButReplacesNoChosenMajority(t *testing.T) {
 		r.ChangeRoster(roster.RemoveRule{Rule: "r-1"})
 		tap(w, "common.edit", "vote.desk.more")
 		w.ExpectText(ruleSource, i18n.T("vote.desk.rule_gone"))
+		w.CheckCurrentLayout("form-rule")
 		w.Choose(i18n.T("vote.desk.rule"), ruleName+" ("+ruleSource+")")
 		if rule := saveOnlyVote(w, item).Poll.Rule.Set; rule != "r-1" {
 			r.T.Errorf("after its removal, the rule is %q", rule)
