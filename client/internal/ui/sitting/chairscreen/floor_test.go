@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
@@ -70,6 +71,7 @@ func TestChairManagesTheQueue(t *testing.T) {
 		w := r.Open(apptest.Chair)
 		w.Tap(i18n.T("floor.waiting", 0))
 		w.ExpectText(i18n.T("floor.none"))
+		w.CheckCurrentLayout("quiet")
 
 		tap(w, "floor.options", "floor.list_closed")
 		w.CheckCurrentLayout("options")
@@ -180,13 +182,39 @@ func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 		tap(w, "guests.call")
 		expectGuests(attendance.CalledIntoRoom, attendance.CalledIntoRoom, attendance.Present, attendance.CalledIntoRoom)
 
-		inviteGuests(r, apptest.NumberedNames("Trần Thị Bích", 10)...)
-		w.ExpectText("và 2 đại biểu khác")
-
 		deputy := meeting.Participant{Person: apptest.ViceChair, Roles: []meeting.Role{meeting.Chair}, Member: true}
 		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: deputy})
 		r.Do(apptest.Chair, meeting.PassChair{To: apptest.ViceChair})
 		w.ExpectText("Vũ Thị Mời")
 		w.ExpectNoText(i18n.T("guests.call"))
+	})
+}
+
+func TestHundredsOfGuestsDoNotFillTheConsole(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		inviteGuests(r, apptest.NumberedNames("Trần Thị Bích", 302)...)
+		w := r.Open(apptest.Chair)
+
+		tap(w, "common.more")
+		w.Tap(i18n.T("guests.title", 2))
+		expectInView(w, "và 294 đại biểu khác")
+	})
+}
+
+func TestLongClosedQueueAndASpeechOverItsTimeAreNotClipped(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		startDiscussion(r)
+		askToSpeak(r, r.AddMembers(apptest.NumberedNames("Hoàng Văn Dũng", 20)...)...)
+		r.AdvanceClock(320 * time.Second)
+		w := r.Open(apptest.Chair)
+
+		w.Tap(i18n.T("floor.waiting", 23))
+		tap(w, "floor.options", "floor.list_closed")
+		w.Back()
+		w.ExpectText(i18n.T("floor.closed"))
+		w.CheckCurrentLayout("crowded")
 	})
 }

@@ -10,6 +10,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -50,15 +51,15 @@ func makeBusy(r *apptest.Room) []meeting.PersonID {
 	return waiting
 }
 
-// expectWaitingBar checks that a bar in view has the counts of makeBusy.
-func expectWaitingBar(w *apptest.Window) {
+// expectWaitingBar checks that a bar in view has the counts of makeBusy, and any further ones.
+func expectWaitingBar(w *apptest.Window, more ...string) {
 	w.T.Helper()
 	for _, e := range uitest.VisibleElements(w.Canvas) {
 		if e.Kind != "chairscreen.WaitingBar" {
 			continue
 		}
 
-		for _, count := range []string{"20", "4", "3", "2", "1"} {
+		for _, count := range append(more, "20", "4", "3", "2", "1") {
 			if !slices.Contains(strings.Fields(e.Text), count) {
 				w.T.Errorf("%v: the count %s is missing from %q", w.Canvas.Size(), count, e.Text)
 			}
@@ -208,9 +209,9 @@ func TestBusyConsoleBesideAPage(t *testing.T) {
 		waitUntilSpoken(r, 5*time.Second)
 		w.ExpectSnapshot("busy-1024")
 
-		// The wide desktop is left out, because its page takes seconds to render.
+		w.LowerResolution()
 		w.Type("p") // the pen
-		w.ForEachDisplay(uitest.Devices[1:], func(display string) {
+		w.ForEachDisplay(uitest.Devices, func(display string) {
 			for _, problem := range uitest.LayoutProblems(w.Canvas) {
 				r.T.Errorf("with the pen, %s: %s", display, problem)
 			}
@@ -233,37 +234,88 @@ func TestBusyConsoleIsNotClippedAndShowsTheTurnout(t *testing.T) {
 
 		r.Do(apptest.Chair, meeting.OpenVote{Item: item, Vote: "v1"})
 		approve(r, append(waiting[:11], apptest.Chair)...)
+		turnout := i18n.T("vote.turnout", 12, 24)
+		for _, size := range uitest.ReferenceSizes {
+			w.Restart(apptest.Size(size.Width, size.Height))
+			if size.Width < size.Height {
+				expectWaitingBar(w, "12/24")
+				openPanel(w)
+			}
+			expectInView(w, turnout)
+
+			w.Tap(turnout)
+			expectInView(w, "kế hoạch vốn")
+			w.Back()
+
+			openItem(w, nextTitle)
+			expectWaitingBar(w, "12/24")
+		}
+
 		w.Restart()
-		expectInView(w, i18n.T("vote.turnout", 12, 24))
-		w.Tap(i18n.T("chair.wishes", 2))
-		expectInView(w, "12/24")
+		w.CheckCurrentLayout("busy-voting")
+	})
+}
+
+// openSittingWithLongestTexts opens a sitting with that many items, in which all titles and names have the greatest length. The
+// running item is 17 minutes over its time.
+func openSittingWithLongestTexts(r *apptest.Room, items int) {
+	openSitting(r)
+	person := r.AddMembers(apptest.LongestName)[0]
+	for _, id := range []meeting.PersonID{apptest.Chair, apptest.Secretary, apptest.Member} {
+		p := r.Roster().People[id]
+		p.Name = apptest.LongestName
+		p.Position = strings.Repeat("ượng", roster.MaxPosition/4)
+		r.ChangeRoster(roster.SetPerson{Person: p})
+	}
+
+	description := r.State().Description
+	description.Title = apptest.LongestWord
+	description.Place = strings.Repeat("ượng", meeting.MaxPlace/4)
+	r.Do(apptest.Secretary, meeting.Describe{Description: description})
+
+	details := meeting.ItemDetails{Unit: strings.Repeat("ượng", roster.MaxUnit/4), Reporter: person}
+	for id, title := range map[meeting.ItemID]string{item: apptest.LongestWord, nextItem: apptest.LongestTitle} {
+		details.Title = title
+		r.Do(apptest.Secretary, meeting.ChangeItem{ID: id, Type: meeting.ItemReport, Details: details, Minutes: 30})
+	}
+	for i := len(r.State().Agenda); i < items; i++ {
+		details.Title = []string{apptest.LongestWord, apptest.LongestTitle}[i%2]
+		id := meeting.ItemID(fmt.Sprint("more-", i+1))
+		r.Do(apptest.Secretary, meeting.AddItem{ID: id, Type: meeting.ItemOther, Minutes: 999, Details: details})
+	}
+
+	r.Do(apptest.Chair, meeting.GivePresenter{Item: item, To: person})
+	r.Do(apptest.Member, meeting.RequestPresenter{Item: item})
+	r.AdvanceClock(47 * time.Minute)
+}
+
+func TestTwoHundredItemsAreNotClippedAndTheLastCanBeReached(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		openSittingWithLongestTexts(r, 199)
+		last := meeting.ItemDetails{Title: "Nội dung cuối cùng"}
+		r.Do(apptest.Secretary, meeting.AddItem{ID: "last", Type: meeting.ItemOther, Details: last})
+		w := r.Open(apptest.Chair)
+		w.ExpectText(i18n.T("chair.over_by", 17))
+		w.CheckCurrentLayout("overfull")
+
+		openAgenda(w)
+		for _, scroll := range apptest.FindAll[*widget.Scroll](w) {
+			w.Act(func() { scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -1e6)}) })
+		}
+		expectInView(w, last.Title)
 	})
 }
 
 func TestLongestTextsAreNotClipped(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	sentence := strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10))
-	word := strings.Repeat("ượng", 125)
-
 	apptest.Run(t, func(r *apptest.Room) {
-		openSitting(r)
-		person := r.AddMembers(strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7)))[0]
-		unit := strings.Repeat("ượng", roster.MaxUnit/4)
-		for id, title := range map[meeting.ItemID]string{item: word, nextItem: sentence} {
-			details := meeting.ItemDetails{Title: title, Unit: unit, Reporter: person}
-			r.Do(apptest.Secretary, meeting.ChangeItem{ID: id, Type: meeting.ItemReport, Details: details, Minutes: 30})
-		}
-		for _, title := range apptest.NumberedNames("Nội dung", 10) {
-			id := meeting.ItemID(fmt.Sprint("more-", len(r.State().Agenda)))
-			details := meeting.ItemDetails{Title: title}
-			r.Do(apptest.Secretary, meeting.AddItem{ID: id, Type: meeting.ItemOther, Minutes: 99, Details: details})
-		}
-		r.Do(apptest.Chair, meeting.GivePresenter{Item: item, To: person})
-		r.AdvanceClock(47 * time.Minute)
-
+		openSittingWithLongestTexts(r, 9)
 		w := r.Open(apptest.Chair)
-		w.ExpectText(i18n.T("chair.over_by", 17))
-		w.CheckCurrentLayout("overfull")
+
+		w.Shell.ShowCommandResult(device.NewError("conflict"))
+		w.CheckCurrentLayout("refused")
+		w.Shell.HideToast()
 
 		tap(w, "common.more")
 		w.CheckCurrentLayout("more")
@@ -275,8 +327,33 @@ func TestLongestTextsAreNotClipped(t *testing.T) {
 		w.CheckCurrentLayout("close-long")
 		w.Back()
 
-		w.CheckLayouts("item", func() { openItem(w, sentence) })
+		w.CheckLayouts("item", func() { openItem(w, apptest.LongestTitle) })
 		tap(w, "chair.postpone")
 		w.CheckCurrentLayout("reason")
 	})
+}
+
+func TestOfferToUndoMovesAndCoversNoControl(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSitting(r)
+		w := r.Open(apptest.Chair)
+		w.Tap(i18n.T("chair.next_item", 3))
+		w.ExpectText(i18n.T("chair.undo"))
+		withOffer := visibleOfKind(w, "widget.Button")
+
+		for _, problem := range uitest.LayoutProblems(w.Canvas) {
+			r.T.Error(problem)
+		}
+		w.Act(w.Shell.HideToast)
+		w.ExpectNoText(i18n.T("chair.undo"))
+		for _, button := range visibleOfKind(w, "widget.Button") {
+			if !slices.Contains(withOffer, button) {
+				r.T.Errorf("the message has moved %+v", button)
+			}
+		}
+	})
+}
+
+func visibleOfKind(w *apptest.Window, kind string) []uitest.Element {
+	return slices.DeleteFunc(uitest.VisibleElements(w.Canvas), func(e uitest.Element) bool { return e.Kind != kind })
 }

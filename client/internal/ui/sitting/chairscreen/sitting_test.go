@@ -246,6 +246,8 @@ func TestProjectorPageExplainsHiddenContent(t *testing.T) {
 		audience := []meeting.PersonID{apptest.Chair, apptest.Reporter, apptest.Secretary}
 		r.Do(apptest.Secretary, meeting.SetAudience{ID: item, Restricted: true, Audience: audience})
 		w := r.Open(apptest.Chair, apptest.Phone)
+		w.LowerResolution()
+		w.CheckCurrentLayout("hidden")
 
 		tap(w, "common.more", "chair.wall_choose")
 		page := i18n.T("agenda.presenting_what", "Tờ trình về dự toán ngân sách năm 2027", 6, 8)
