@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/route"
@@ -96,7 +97,7 @@ func TestLongRollCallFillsALaptopAndBuildsOnlyWhatChanges(t *testing.T) {
 	uitest.RequireDesktop(t)
 	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
-		r.AddMembers(apptest.NumberedNames("Vũ Thị Mai", 80)...)
+		r.AddAttendees(apptest.NumberedNames("Vũ Thị Mai", 528)...)
 		w := openRollCall(r, apptest.Secretary, apptest.Mouse, laptop)
 		if n := uitest.CountWholeTableRows(w.Canvas); n < 16 {
 			r.T.Errorf("%d rows are visible, want at least 16", n)
@@ -116,6 +117,11 @@ func TestLongRollCallFillsALaptopAndBuildsOnlyWhatChanges(t *testing.T) {
 		}
 		if n := len(test.WidgetRenderer(list).Objects()); n > 40 {
 			r.T.Errorf("the table has %d objects", n)
+		}
+
+		w.Act(func() { list.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd}) })
+		if !slices.ContainsFunc(uitest.VisibleElements(w.Canvas), func(e uitest.Element) bool { return e.Text == "Vũ Thị Mai 528" }) {
+			r.T.Error("the last row is not in view")
 		}
 
 		w.Act(func() { apptest.FindAll[*input.TextField](w)[0].SetText("van binh") })
@@ -207,5 +213,32 @@ func TestMeetingPageLeadsToTheRollCall(t *testing.T) {
 		w.Go(route.Meeting{ID: apptest.MeetingID})
 		tap(w, "agenda.people", "attendance.title")
 		w.ExpectText(i18n.T("attendance.members", 0, 4))
+	})
+}
+
+func TestLongRollCallIsNotClippedUnderAToast(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishWithoutDocuments()
+		r.AddAttendees(apptest.NumberedNames("Vũ Thị Mai", 300)...)
+		w := openRollCall(r, apptest.Secretary, laptop)
+
+		w.Shell.ShowSuccessWithAction("Đã lưu “diem-danh.pdf”.", "Mở tệp", func() {})
+		w.CheckCurrentLayout("attendance-laptop-saved")
+	})
+}
+
+func TestOpenRollCallBecomesReadOnlyWhenTheMeetingCloses(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishWithoutDocuments()
+		r.Do(apptest.Chair, meeting.OpenSitting{})
+		w := openRollCall(r, apptest.Secretary)
+		w.ExpectText(i18n.T("attendance.all"))
+
+		r.Do(apptest.Chair, meeting.Close{})
+		w.ExpectNoText(i18n.T("attendance.all"))
+		r.TakeEvents()
+		w.Tap("Phạm Văn Bình")
+		apptest.ExpectEqual(r, "the number of events", len(r.TakeEvents()), 0)
 	})
 }

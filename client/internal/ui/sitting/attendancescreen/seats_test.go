@@ -118,11 +118,13 @@ func TestAssignSeats(t *testing.T) {
 // sits in it.
 func TestLargeHallZoomsOnTap(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		r.PublishMeeting()
+		r.PublishWithoutDocuments()
+		r.AddAttendees(apptest.NumberedNames("Vũ Thị Mai", 600)...)
 		r.Do(apptest.Secretary, meeting.ArrangeSeats{Shape: seating.Hall, Seats: 2000, ByPrecedence: true})
 		w := r.Open(apptest.Chair)
 		openSeats(w)
 		w.ExpectNoText("Ngân")
+		w.CheckCurrentLayout("seats-hall")
 
 		tapSeat(w, 1)
 		w.ExpectText("Đỗ Khắc Tường", i18n.T("seats.whole"))
@@ -151,6 +153,10 @@ func TestSeatingPlanCountsSpeakerAndUnseatedAsPresentAndIsNotClipped(t *testing.
 			r.Do(apptest.Secretary, meeting.ArrangeSeats{Shape: shape, Seats: seats})
 			w.CheckCurrentLayout("seats-" + string(shape))
 		}
+
+		w = r.Open(apptest.Chair)
+		openSeats(w)
+		w.CheckCurrentLayout("seats-read-only")
 	})
 }
 

@@ -135,6 +135,7 @@ func TestChairProjectsAndApprovesOnlyTheTextThatWasShown(t *testing.T) {
 
 		tap(w, "conclusion.approve")
 		w.ExpectText(i18n.T("conclusion.approved"), i18n.T("conclusion.earlier"), "Tờ trình 112")
+		w.CheckLayouts("conclusion-approved", func() { w.Go(conclusionPage) })
 		if got, revision := r.State().Contents[item].Conclusion(); revision != 2 || got.ApprovedBy != apptest.Chair {
 			r.T.Errorf("revision %d is approved by %q", revision, got.ApprovedBy)
 		}

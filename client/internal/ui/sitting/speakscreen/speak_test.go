@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/server/servertest"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 )
@@ -186,5 +187,36 @@ func TestSecretaryEntersRaisedHands(t *testing.T) {
 		w.Tap("Lưu Thị Hoài Ngân")
 		expectQueue(r, "member new_point", "delegate new_point")
 		w.ExpectText(i18n.T("floor.waiting", 2))
+	})
+}
+
+func TestEachStateOfARequestIsUsableInTheAgendaAndTheReader(t *testing.T) {
+	uitest.SkipUnderRace(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSittingOn(servertest.PDFAbout("thu chi"), 1)
+		r.Do(apptest.Chair, meeting.EnableQuestions{On: true})
+		r.Do(apptest.Member, meeting.AskQuestion{Item: item, Question: "q", To: apptest.Reporter, Text: "Vì sao chậm?"})
+		w := r.Open(apptest.Member)
+		w.LowerResolution()
+
+		checkEachSize := func() {
+			for _, size := range uitest.ReferenceSizes {
+				w.Resize(size.Width, size.Height)
+				expectUsable(w)
+			}
+		}
+		checkBoth := func() {
+			checkEachSize()
+			w.Go(presentedPage)
+			checkEachSize()
+			w.Back()
+		}
+
+		checkBoth()
+		r.Do(apptest.Member, meeting.RequestFloor{Item: item, Type: floor.NewPoint})
+		checkBoth()
+		r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.Member, Seconds: 50})
+		w.ExpectText(i18n.T("floor.last_minute"))
+		checkBoth()
 	})
 }
