@@ -91,38 +91,44 @@ func TestPageTurnDoesNotRebuildTheScreen(t *testing.T) {
 	})
 }
 
-// The toolbar fits at every width, scale and page count, and the menu has the search if the toolbar lacks it.
-func TestToolbarIsNotClipped(t *testing.T) {
+func TestVietnameseToolbarIsNotClipped(t *testing.T) { checkToolbar(t, i18n.Vietnamese) }
+
+func TestEnglishToolbarIsNotClipped(t *testing.T) { checkToolbar(t, i18n.English) }
+
+// checkToolbar checks that the toolbar fits at every width, scale and page count, and that the menu has the search if the toolbar
+// lacks it.
+func checkToolbar(t *testing.T, language i18n.Language) {
 	uitest.SkipUnderRace(t)
 	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSittingOn(proposal(), 6)
-		pageByDocument := map[meeting.DocumentID]int{apptest.Proposal: 1, "long": 100}
-		r.AttachToBudgetItem("long", "Báo cáo", servertest.TextPDF{Pages: make([]servertest.Page, 100)}.Bytes())
-		for id := range pageByDocument { // so that no page is downloaded
-			recall := meeting.Handling{Recall: meeting.RecallNow}
+		pageByCount := map[int]int{9: 1, 77: 11, 1000: 100}
+		for count := range pageByCount {
+			id := meeting.DocumentID(fmt.Sprint("pages-", count))
+			r.AttachToBudgetItem(id, "Báo cáo", servertest.PDF(servertest.TitlePrefixFailingText, count))
+			recall := meeting.Handling{Recall: meeting.RecallNow} // so that no page is downloaded
 			r.Do(apptest.Secretary, meeting.SetDocumentHandling{Item: budgetItem, Document: id, Handling: recall})
 		}
 
 		w := r.Open(apptest.Member)
-		for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
-			for _, scale := range []float32{1, 1.25, 1.5, 2} {
-				reopen(w, func(s *apptest.Setup) {
-					s.Preferences.Language = language
-					s.Preferences.Scale = scale
-				})
+		for _, scale := range []float32{1, 1.25, 1.5, 2} {
+			reopen(w, func(s *apptest.Setup) {
+				s.Preferences.Language = language
+				s.Preferences.Scale = scale
+			})
 
-				for id, page := range pageByDocument {
-					r.Must(w.Controller.Reader.OpenDocument(apptest.MeetingID, budgetItem, id, 0, page))
-					r.Wait(apptest.ActionTime)
-					checkToolbarAtEachWidth(w, fmt.Sprintf("%v, %.0f %%, page %d", language, 100*scale, page))
-				}
+			for count, page := range pageByCount {
+				id := meeting.DocumentID(fmt.Sprint("pages-", count))
+				r.Must(w.Controller.Reader.OpenDocument(apptest.MeetingID, budgetItem, id, 0, page))
+				r.Wait(apptest.ActionTime)
+				w.ExpectText(i18n.T("reader.page_short", page, count))
+				checkToolbarAtEachWidth(w, fmt.Sprintf("%.0f %%, page %d of %d", 100*scale, page, count))
 			}
 		}
 	})
 }
 
 func checkToolbarAtEachWidth(w *apptest.Window, name string) {
-	const step = 30
+	const step = 20
 	hasSearch := func() bool { return iconButton(w, i18n.T("reader.find")) != nil }
 	checkMenu := func(width float32) {
 		resize(w, fyne.NewSize(width, 900))

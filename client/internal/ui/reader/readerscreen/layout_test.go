@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/ui/app/apptest"
@@ -231,4 +232,97 @@ func TestNoticesLeaveThePageInPlace(t *testing.T) {
 			check("new version", func() { w.ReplaceProposal(finalDraft()) })
 		}, apptest.Size(size.Width, size.Height))
 	}
+}
+
+func TestOtherArrangementsOfPagesAreNotClipped(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	run(t, apptest.Member, func(w *apptest.Window) {
+		w.Annotate(apptest.ProposalPage(1, 6), newScribble())
+		w.TapInMenu(i18n.T("reader.display"))
+		w.Tap(i18n.T("reader.layout_two"))
+		w.CheckCurrentLayout("reader-tools-two")
+		w.Back()
+		w.CheckCurrentLayout("reader-two")
+
+		w.TapInMenu(i18n.T("reader.display"))
+		w.Tap(i18n.T("reader.layout_rolling"))
+		w.Back()
+		w.CheckCurrentLayout("reader-rolling")
+
+		w.TapInMenu(i18n.T("reader.display"))
+		w.Tap(i18n.T("reader.layout_one"))
+		w.Tap(i18n.T("reader.rotate"))
+		w.TapInMenu(i18n.T("reader.presenting"))
+		w.CheckCurrentLayout("reader-turned")
+
+		reopen(w, leftHand)
+		turnTo(w, 4)
+		w.Type("g")
+		w.CheckCurrentLayout("reader-left-hand")
+	})
+}
+
+func TestNoticesOfAFollowerAreNotClipped(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	run(t, apptest.Member, func(w *apptest.Window) {
+		w.CheckCurrentLayout("reader-following")
+
+		presenter := joinWithoutWindow(w.Room, apptest.Reporter)
+		w.Act(func() { pageView(w).Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -10)}) })
+		w.Act(func() { presenter.Reader.ShareViewport(apptest.MeetingID, 0.7, 0.2) })
+		w.ExpectText(i18n.T("reader.presenter_part"))
+		w.CheckCurrentLayout("reader-part")
+
+		w.PresentProposal(1, 7)
+		setHoldFollowers(w, true)
+		w.ExpectText(i18n.T("presenter.together"))
+		w.CheckCurrentLayout("reader-together")
+	})
+}
+
+// openLongDocument shows the Member the last page but one of a document with the most pages and the longest title.
+func openLongDocument(r *apptest.Room) *apptest.Window {
+	r.OpenSittingOn(proposal(), 6)
+	hash := r.UploadLongDocument(meeting.MaxPages)
+	attach := meeting.AttachDocument{Item: budgetItem, Document: "long", Title: apptest.LongestWord, Hash: hash, Name: "long.pdf"}
+	r.Do(apptest.Secretary, attach)
+	setLongTitle(r)
+
+	w := openReader(r, apptest.Member)
+	r.Must(w.Controller.Reader.OpenDocument(apptest.MeetingID, budgetItem, "long", 0, meeting.MaxPages-1))
+	r.Wait(2 * apptest.ActionTime)
+	expectPage(w, meeting.MaxPages-1)
+	return w
+}
+
+func TestDocumentWithTheMostPagesIsNotClippedAndItsThumbnailsFollowThePage(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openLongDocument(r)
+		hasThumbnail := func(page string) bool {
+			return slices.ContainsFunc(apptest.FindAll[*canvas.Text](w), func(t *canvas.Text) bool { return t.Text == page })
+		}
+
+		w.Type("g")
+		for _, page := range []int{900, meeting.MaxPages, meeting.MaxPages - 1} {
+			turnTo(w, page)
+			if !hasThumbnail(fmt.Sprint(page)) {
+				r.T.Errorf("the thumbnail of page %d is not in view", page)
+			}
+		}
+
+		r.Do(apptest.Member, meeting.RequestPresenter{Item: budgetItem})
+		r.Disconnect()
+		w.CheckCurrentLayout("long-pages")
+		w.Type("g")
+		w.CheckCurrentLayout("long")
+
+		for _, key := range []string{"reader.presenting", "reader.display"} {
+			w.TapInMenu(i18n.T(key))
+			w.CheckCurrentLayout("long-" + key)
+			w.Back()
+		}
+		w.Type("/")
+		w.CheckCurrentLayout("long-search")
+	})
 }

@@ -97,6 +97,9 @@ func TestChairPresentsRecallsAndHolds(t *testing.T) {
 
 		choose("presenter.take")
 		choose("presenter.hold")
+		w.Act(func() { test.Tap(iconButton(w, i18n.T("reader.presenting"))) })
+		w.CheckCurrentLayout("reader-hold")
+		w.Back()
 		if c := w.State().Contents[budgetItem]; c.RecallCount != 1 || c.Presenter != apptest.Chair || !c.FollowersHeld {
 			w.T.Errorf("%d recalls, presenter %q, followers held: %t", c.RecallCount, c.Presenter, c.FollowersHeld)
 		}

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
@@ -148,6 +149,7 @@ func TestSearchOfAllDocumentsIsRestoredAndOpensItsHits(t *testing.T) {
 
 		tapRow(w, rows[0])
 		expectSnapshot(w, "reader-hit-vi-phone")
+		w.CheckCurrentLayout("reader-hit")
 		w.Back()
 
 		r.Do(apptest.Secretary, meeting.RemoveDocument{Item: budgetItem, Document: "table"})
@@ -169,6 +171,7 @@ func TestSearchSaysWhyItFindsNothingOrLess(t *testing.T) {
 		w.ExpectText(i18n.T("search.invalid"))
 		w.Fill("", "hàng không")
 		w.ExpectText(i18n.T("search.none", "hàng không"))
+		w.CheckCurrentLayout("search-none")
 
 		r.Intercept(protocol.SearchMeeting, apptest.Reply(http.StatusInternalServerError, protocol.Problem{Code: "internal"}))
 		w.Fill("", phrase)
@@ -181,6 +184,7 @@ func TestSearchSaysWhyItFindsNothingOrLess(t *testing.T) {
 		w.Fill("", "dau tu")
 		w.ExpectText(i18n.T("search.kept"))
 		hitRows(w, 4)
+		w.CheckCurrentLayout("search-offline")
 	})
 }
 
@@ -253,5 +257,17 @@ func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
 		w.OpenDocument(apptest.MeetingID, apptest.Proposal)
 		w.Type("/")
 		expectMinutes()
+	})
+}
+
+func TestHitsBetweenLongWordsAreNotClipped(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	content := proposal()
+	content.Pages[5] = pageWith(longTitle + " " + phrase + " " + apptest.LongestWord)
+
+	runOn(t, content, apptest.Member, func(w *apptest.Window) {
+		search(w, phrase)
+		hitRows(w, 1)
+		w.CheckCurrentLayout("search-long-hit")
 	})
 }
