@@ -2,7 +2,9 @@ package app_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -46,15 +48,56 @@ func openExtremeSitting(r *apptest.Room) {
 		meeting.RetitleDocument{Item: apptest.BudgetItem, Document: apptest.BudgetAnnex, Title: longWord(meeting.MaxTitle)},
 	)
 
-	details.Title = longWord(meeting.MaxTitle)
-	for i := range 8 {
-		r.Do(apptest.Secretary, meeting.AddItem{ID: meeting.ItemID(fmt.Sprint("long", i)), Type: meeting.ItemReport, Details: details})
-	}
-
 	r.PublishOtherMeeting("next", meeting.Description{
 		Title:  longWord(meeting.MaxTitle),
 		Place:  longText(meeting.MaxPlace),
 		Starts: apptest.StartTime.AddDate(0, 0, 3),
+	})
+}
+
+// addLongAgenda brings the agenda to 200 items, each with five documents that have the most pages.
+func addLongAgenda(r *apptest.Room) {
+	hash := r.UploadLongDocument(meeting.MaxPages)
+	titles := []string{longText(meeting.MaxTitle), longWord(meeting.MaxTitle), "Báo cáo"}
+
+	var items []meeting.ItemID
+	for i := len(r.State().Agenda); i < 200; i++ {
+		item := meeting.ItemID(fmt.Sprint("long", i))
+		items = append(items, item)
+		details := meeting.ItemDetails{Title: titles[i%3], Unit: longText(roster.MaxUnit), Reporter: apptest.Reporter}
+		r.Do(apptest.Secretary, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: details})
+	}
+
+	// The server commits concurrent commands together, which is much faster.
+	var group sync.WaitGroup
+	for part := range slices.Chunk(items, 5) {
+		group.Go(func() {
+			for i := range 5 * len(part) {
+				id := meeting.DocumentID(fmt.Sprint(part[i/5], "-", i%5))
+				attach := meeting.AttachDocument{Item: part[i/5], Document: id, Title: titles[i%3], Hash: hash, Name: "long.pdf"}
+				if err := r.Execute(apptest.MeetingID, apptest.Secretary, attach); err != nil {
+					r.T.Error(err)
+				}
+			}
+		})
+	}
+	group.Wait()
+
+	r.Do(apptest.Chair, meeting.SetItemState{Item: "long3", To: meeting.Postponed, Reason: longWord(meeting.MaxReason)})
+}
+
+func TestExtremeAgendaIsNotClippedAndScrollsToItsEnd(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		openExtremeSitting(r)
+		addLongAgenda(r)
+		w := r.Open(apptest.Member)
+		w.CheckLayouts("extreme-agenda", func() {})
+
+		w.Go(route.Meeting{ID: apptest.MeetingID, Item: "long199"})
+		apptest.ExpectEqual(r, "the selected item", w.MeetingPage().SelectedItem().Number, "200")
+		r.Disconnect()
+		w.CheckCurrentLayout("extreme-last-item")
 	})
 }
 
@@ -65,9 +108,11 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 		w := r.Open(apptest.Member)
 
 		w.CheckLayouts("extreme-home", func() { w.OpenPlace(shell.PlaceHome) })
-		w.CheckLayouts("extreme-agenda", func() {})
 		w.CheckLayouts("extreme-item", func() { w.Go(route.Meeting{ID: apptest.MeetingID, Item: apptest.BudgetItem}) })
-		w.CheckLayouts("extreme-reader", func() { w.Go(presentedPage) })
+		w.CheckLayouts("extreme-reader", func() {
+			w.LowerResolution()
+			w.Go(presentedPage)
+		})
 		w.CheckLayouts("extreme-search", func() { w.Go(route.SearchResults{Meeting: apptest.MeetingID, Phrase: "ngân sách"}) })
 		w.CheckLayouts("extreme-settings", func() { w.Go(route.Settings{}) })
 	})

@@ -38,7 +38,7 @@ func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		const bookmark = "/meeting/past/item/i1/document/d/page/6"
 		holdPastMeeting(r)
-		r.OpenSitting()
+		r.OpenSittingWithoutDocuments()
 
 		h := &apptest.History{Request: bookmark}
 		w := r.Show(r.NewDevice(nil), apptest.InBrowser(h))
@@ -62,7 +62,7 @@ func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
 // The browser's Back calls GoBack, and Android's back gesture sends a key.
 func TestBackClosesADialogFirst(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		r.PublishMeeting()
+		r.PublishWithoutDocuments()
 		w := r.Open(apptest.Member)
 
 		for name, back := range map[string]func(){"browser": w.Back, "android": func() { w.PressKey(mobile.KeyBack) }} {
@@ -137,7 +137,7 @@ func TestProgramWithoutDeskKeepsTheSectionOfTheAdministration(t *testing.T) {
 // The program without the desk requests these addresses for the forms of official documents.
 func TestLoadingTheDeskReturnsToTheDocuments(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		r.PublishMeeting()
+		r.PublishWithoutDocuments()
 		r.SendConsultation("p", "Kế hoạch")
 
 		for requested, want := range map[string]string{
@@ -155,7 +155,7 @@ func TestLoadingTheDeskReturnsToTheDocuments(t *testing.T) {
 
 func TestTabOfAMeetingHasAnAddress(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		r.OpenSitting()
+		r.OpenSittingWithoutDocuments()
 		h := &apptest.History{Request: "/meeting/m/tab/notes"}
 		w := r.Open(apptest.Member, apptest.InBrowser(h))
 		w.ExpectText(i18n.T("library.no_notes"))
@@ -204,7 +204,7 @@ func TestEveryPlaceHasAnAddressAndLeadsBackHome(t *testing.T) {
 
 func TestNavigationAsksBeforeDiscardingAForm(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		r.PublishMeeting()
+		r.PublishWithoutDocuments()
 		w := r.Open(apptest.Secretary)
 		w.Go(route.NewMeeting{})
 		w.Fill(i18n.T("desk.meeting_title"), "Họp chuyên đề")

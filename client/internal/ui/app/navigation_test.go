@@ -1,6 +1,7 @@
 package app_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 var meetingPage = route.Meeting{ID: apptest.MeetingID}
@@ -112,7 +114,7 @@ func TestLeavingBeforeASearchHitHasLoadedCancelsIt(t *testing.T) {
 
 func TestEachSignInStageShowsItsScreen(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		r.OpenSitting()
+		r.OpenSittingWithoutDocuments()
 		w := r.Show(r.NewDevice(nil))
 		w.Fill(i18n.T("join.address"), r.URL)
 		w.Tap(i18n.T("join.enter"))
@@ -123,8 +125,11 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 		w.Type(servertest.PIN)
 		w.PressKey(fyne.KeyReturn)
 		expectPage(w, apptest.MeetingTitle)
+		isDisplayed := func() bool { return w.Controller.Device.CurrentLogin().IsMeetingDisplayed(apptest.MeetingID) }
+		apptest.ExpectEqual(r, "whether the device has the meeting open", isDisplayed(), true)
 
 		w.PressKey(fyne.KeyEscape)
+		apptest.ExpectEqual(r, "whether it has the meeting open after leaving", isDisplayed(), false)
 		r.Do(apptest.Chair, meeting.PauseSitting{})
 		expectPage(w, i18n.T("place.home"))
 
@@ -136,12 +141,47 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 
 func TestLeavingAMeetingThatBeganMeanwhileStopsAtHome(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		r.PublishMeeting()
+		r.PublishWithoutDocuments()
 		w := r.Open(apptest.Member)
 		w.Go(meetingPage)
 		r.Do(apptest.Chair, meeting.OpenSitting{})
 
 		w.OpenPlace(shell.PlaceHome)
 		expectPage(w, i18n.T("place.home"))
+	})
+}
+
+func isConnectedTo(r *apptest.Room, meetingID string) bool {
+	return slices.Contains(apptest.Fetch(r, apptest.Secretary, protocol.ListConnectedPeople.At(meetingID)).People, apptest.Member)
+}
+
+func TestDeviceFollowsAPastMeetingOnlyWhileItIsOpen(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		holdPastMeeting(r)
+		w := r.Open(apptest.Member)
+		apptest.ExpectEqual(r, "the subscription at home", isConnectedTo(r, "past"), false)
+
+		w.Go(route.Meeting{ID: "past"})
+		apptest.ExpectEqual(r, "the subscription on the meeting's page", isConnectedTo(r, "past"), true)
+
+		w.PressKey(fyne.KeyEscape)
+		apptest.ExpectEqual(r, "the subscription after leaving", isConnectedTo(r, "past"), false)
+	})
+}
+
+func TestLeavingAMeetingMarksItAsSeenOnTheServer(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishWithoutDocuments()
+		w := r.Open(apptest.Member)
+		isSeen := func() bool {
+			own, err := r.Services().Notes.Notes(t.Context(), apptest.Member, apptest.MeetingID)
+			r.Must(err)
+			return !own.LastSeenAt().IsZero()
+		}
+
+		w.Go(meetingPage)
+		apptest.ExpectEqual(r, "the mark while the page is open", isSeen(), false)
+		w.PressKey(fyne.KeyEscape)
+		apptest.ExpectEqual(r, "the mark after leaving", isSeen(), true)
 	})
 }

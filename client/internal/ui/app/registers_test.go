@@ -25,25 +25,35 @@ const manyRecords = 30
 
 func recordTitle(n int) string { return fmt.Sprint("Về việc số ", n) }
 
-// addRecords gives the Member one meeting with an issued notice, one poll, and many tasks and documents in the library. The first of
-// each has recordTitle(0).
+// addRecords gives the Member one meeting with an issued notice, and one poll. Both have recordTitle(0).
 func addRecords(r *apptest.Room) {
-	r.OpenSitting()
+	r.OpenSittingWithoutDocuments()
 	d := r.State().Description
 	d.Title = recordTitle(0)
 	r.Do(apptest.Secretary, meeting.Describe{Description: d}, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: "Thống nhất."})
 	r.Do(apptest.Chair, meeting.ApproveConclusion{Item: apptest.BudgetItem, Number: 1}, meeting.Close{})
 	r.Official(official.Notice).IssueOnPaper()
 	r.FinishConsultation("p", recordTitle(0))
+}
 
+func addTasks(r *apptest.Room, n int) {
+	for i := range n {
+		assignTask(r, task.ID(fmt.Sprint("r", i)), recordTitle(i))
+	}
+}
+
+// addLibrary adds a folder with n documents to the shared library.
+func addLibrary(r *apptest.Room, n int) {
 	r.DoIn(meeting.SharedShelfID, apptest.Secretary,
 		meeting.Create{Description: meeting.Description{Title: "Thư viện chung", Purpose: meeting.ForLibrary}},
 		meeting.AddItem{ID: "folder", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Quy chế"}},
 	)
-	for i := range manyRecords {
-		id := fmt.Sprint("r", i)
-		assignTask(r, task.ID(id), recordTitle(i))
-		r.DoIn(meeting.SharedShelfID, apptest.Secretary, r.NewDocument("folder", meeting.DocumentID(id), recordTitle(i), 1))
+
+	attach := r.NewDocument("folder", "r", "Quy chế", 1)
+	for i := range n {
+		attach.Document = meeting.DocumentID(fmt.Sprint("r", i))
+		attach.Title = recordTitle(i)
+		r.DoIn(meeting.SharedShelfID, apptest.Secretary, attach)
 	}
 }
 
@@ -76,30 +86,44 @@ func openAtDesk(r *apptest.Room) *apptest.Window {
 	return r.Open(apptest.Member, apptest.Mouse, apptest.Size(1366, 768))
 }
 
-func TestEveryPlaceScrollsToItsLastRow(t *testing.T) {
+func expectLastRowAtTheEnd(w *apptest.Window, place shell.PlaceID, rows int) {
+	w.T.Helper()
+	w.OpenPlace(place)
+	list := apptest.FindAll[*table.Table](w)[0]
+	w.Act(func() { list.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd}) })
+
+	cells := list.Rows()[len(list.Rows())-1].Cells
+	last := cells[slices.IndexFunc(cells, func(c table.Cell) bool { return strings.Contains(c.Text, "Về việc") })].Text
+	isVisible := slices.ContainsFunc(uitest.VisibleElements(w.Canvas), func(e uitest.Element) bool { return e.Text == last })
+	if shown := uitest.CountWholeTableRows(w.Canvas); len(list.Rows()) < rows || shown < 16 || !isVisible {
+		w.T.Errorf("%s shows %d of %d rows at its end; has %q: %t", place, shown, len(list.Rows()), last, isVisible)
+	}
+}
+
+func TestMeetingsPollsAndDocumentsScrollToTheLastOf5000Rows(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		addRecords(r)
 		listOlderCopies(r, 5000)
 		w := openAtDesk(r)
 
-		for place, rows := range map[shell.PlaceID]int{
-			shell.PlaceMeetings:  5000,
-			shell.PlaceOpinions:  5000,
-			shell.PlaceDocuments: 5000,
-			shell.PlaceTasks:     manyRecords,
-			shell.PlaceLibrary:   manyRecords,
-		} {
-			w.OpenPlace(place)
-			list := apptest.FindAll[*table.Table](w)[0]
-			w.Act(func() { list.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd}) })
-
-			cells := list.Rows()[len(list.Rows())-1].Cells
-			last := cells[slices.IndexFunc(cells, func(c table.Cell) bool { return strings.Contains(c.Text, "Về việc") })].Text
-			isVisible := slices.ContainsFunc(uitest.VisibleElements(w.Canvas), func(e uitest.Element) bool { return e.Text == last })
-			if shown := uitest.CountWholeTableRows(w.Canvas); len(list.Rows()) < rows || shown < 16 || !isVisible {
-				r.T.Errorf("%s shows %d of %d rows at its end; has %q: %t", place, shown, len(list.Rows()), last, isVisible)
-			}
+		for _, place := range []shell.PlaceID{shell.PlaceMeetings, shell.PlaceOpinions, shell.PlaceDocuments} {
+			expectLastRowAtTheEnd(w, place, 5000)
 		}
+	})
+}
+
+// Beyond 200 tasks the server sorts them all for each command, so assigning task.MaxOpen would take minutes.
+func TestTasksScrollToTheLastOf200Rows(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addTasks(r, 200)
+		expectLastRowAtTheEnd(openAtDesk(r), shell.PlaceTasks, 200)
+	})
+}
+
+func TestLibraryScrollsToTheLastDocumentOfAFullFolder(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addLibrary(r, meeting.MaxDocuments)
+		expectLastRowAtTheEnd(openAtDesk(r), shell.PlaceLibrary, meeting.MaxDocuments)
 	})
 }
 
@@ -108,6 +132,8 @@ func TestPlacesAreTablesWithAMouse(t *testing.T) {
 	uitest.RequireDesktop(t)
 	apptest.Run(t, func(r *apptest.Room) {
 		addRecords(r)
+		addTasks(r, manyRecords)
+		addLibrary(r, manyRecords)
 		listOlderCopies(r, manyRecords)
 		w := openAtDesk(r)
 

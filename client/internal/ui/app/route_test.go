@@ -151,7 +151,7 @@ func TestNavigationWhileConnectingCancelsTheRestore(t *testing.T) {
 
 func TestReopenedWindowRestoresPlaceAndTab(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		r.OpenSitting()
+		r.OpenSittingWithoutDocuments()
 		for _, address := range []string{"/tasks", "/library", "/meeting/m/tab/people"} {
 			tab := &browserTab{}
 			r.Open(apptest.Member, tab.option, apptest.InBrowser(&apptest.History{Request: address}))
@@ -189,6 +189,7 @@ func TestPictureIsStoredOnlyOfAnOrdinaryPage(t *testing.T) {
 				r.OpenSitting()
 				tab := &browserTab{}
 				w := r.Open(apptest.Member, tab.option, apptest.Portrait)
+				w.LowerResolution()
 				w.Go(presentedPage)
 				w.App.SaveScreen()
 				if !tab.hasPicture {

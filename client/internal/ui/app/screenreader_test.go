@@ -41,6 +41,7 @@ func TestDelegateScreensNameEveryControl(t *testing.T) {
 		} {
 			for _, size := range []apptest.Option{apptest.Phone, apptest.Size(1180, 820)} {
 				w.Restart(size)
+				w.LowerResolution()
 				screen.open()
 				expectNamedControls(w, screen.name)
 			}

@@ -73,7 +73,7 @@ func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
 
 func TestOpenConclusionIsNotListedAsWaiting(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		r.OpenSitting()
+		r.OpenSittingWithoutDocuments()
 		r.Do(apptest.Secretary, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: "Thống nhất."})
 		w := r.Open(apptest.Chair)
 		w.OpenPlace(shell.PlaceHome)
