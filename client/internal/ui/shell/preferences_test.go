@@ -73,3 +73,16 @@ func TestPreferencesAreAppliedAndSaved(t *testing.T) {
 		}
 	})
 }
+
+func TestOneChangeIsSavedOnce(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		saves := 0
+		w := r.Open(apptest.Member, func(s *apptest.Setup) {
+			s.SavePreferences = func(shell.Preferences) { saves++ }
+		})
+		w.Go(route.Settings{})
+
+		w.Tap("150%")
+		apptest.ExpectEqual(r, "the number of saves", saves, 1)
+	})
+}

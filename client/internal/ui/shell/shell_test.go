@@ -1,6 +1,7 @@
 package shell_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -9,7 +10,9 @@ import (
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/protocol"
 )
 
 var meetingPage = route.Meeting{ID: apptest.MeetingID}
@@ -88,6 +91,56 @@ func TestPageThatStartsWithAFormFocusesItsField(t *testing.T) {
 		w.Type("Kế hoạch")
 		if got := apptest.FindAll[*input.TextField](w)[0].Text(); got != "Kế hoạch" {
 			r.T.Errorf("what the user types first is lost: the field has %q", got)
+		}
+	})
+}
+
+// A reply must find the screens in the state that the changes before it have led to.
+func TestUpdatePrecedesALaterReplyAfterAPress(t *testing.T) {
+	for name, start := range map[string]time.Time{"released": {}, "a finger rests": apptest.StartTime.Add(-time.Minute)} {
+		t.Run(name, func(t *testing.T) {
+			apptest.Run(t, func(r *apptest.Room) {
+				w, updates := openQuietPage(r)
+				press := uitest.ReportPress(r.T, w.Shell.Window, time.Now())
+				var order []string
+				updates.request = func() { order = append(order, "update") }
+
+				w.Shell.ScheduleUpdate()
+				w.Shell.ScreenHost().Lifecycle.RunOnMainThread(func() { order = append(order, "reply") })
+				r.Wait(200 * time.Millisecond)
+				if len(order) > 0 {
+					r.T.Fatalf("%s during the press", order)
+				}
+
+				press.Start = start
+				r.Wait(100 * time.Millisecond)
+				apptest.ExpectEqual(r, "the order after the press", slices.Compact(order), []string{"update", "reply"})
+			})
+		})
+	}
+}
+
+func TestClosedScreenGetsNoReplies(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := r.Open(apptest.Member)
+		for _, c := range []struct {
+			name    string
+			leave   func()
+			replies int
+		}{
+			{"staying", func() {}, 1},
+			{"going back", w.Back, 0},
+			{"opening a place", func() { w.OpenPlace(shell.PlaceLibrary) }, 0},
+		} {
+			w.OpenPlace(shell.PlaceHome)
+			w.Go(route.Settings{})
+			replies := 0
+			r.Stall()
+			w.Shell.ScreenHost().Send(protocol.GetMe.At().Call, func(error) { replies++ })
+
+			c.leave()
+			r.Reconnect()
+			apptest.ExpectEqual(r, "the number of replies after "+c.name, replies, c.replies)
 		}
 	})
 }

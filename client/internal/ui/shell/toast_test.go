@@ -110,7 +110,7 @@ func TestErrorOutlastsTheBallotThatHidesIt(t *testing.T) {
 
 		const message = "Không lưu được."
 		w.Shell.ShowError(message)
-		r.Wait(19 * time.Second)
+		r.Wait(time.Minute + 19*time.Second)
 		w.Back()
 		w.ExpectText(message)
 
