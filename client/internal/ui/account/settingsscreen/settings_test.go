@@ -129,5 +129,9 @@ func TestSettingsLayout(t *testing.T) {
 		w := r.Open(apptest.Member)
 		w.CheckLayouts("settings", func() { w.Go(route.Settings{}) })
 		w.ExpectText("Phạm Văn Bình", "Giám đốc Sở Xây dựng · Phòng họp số 1")
+
+		w.Restart(func(s *apptest.Setup) { s.Preferences.Contrast = true })
+		w.Go(route.Settings{})
+		w.CheckCurrentLayout("settings-contrast")
 	})
 }

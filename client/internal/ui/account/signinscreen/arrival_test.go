@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/shell"
@@ -35,6 +36,7 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 		w.ExpectText(memberName, i18n.T("signin.pin_prompt"))
 		enterPIN(w, servertest.PIN)
 		expectMeeting(w, "Họp chuyên đề")
+		apptest.ExpectEqual(r, "the remembered usage", w.Controller.Device.SignIn().Usage, device.UsagePersonal)
 
 		w.Tap(i18n.T("attendance.i_am_here"))
 		if got := r.StateOf("n").Attendance.LatestEntry(apptest.Member).As; got != attendance.Present {

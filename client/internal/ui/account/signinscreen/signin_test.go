@@ -112,16 +112,24 @@ func TestSignInNameSearch(t *testing.T) {
 
 func TestSignInListIsBounded(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		for i := len(r.Roster().People); i < 100; i++ {
-			person := roster.Person{ID: roster.PersonID(fmt.Sprint("p", i)), Kind: roster.KindPerson, Name: fmt.Sprint("Nguyễn Văn An ", i)}
-			r.ChangeRoster(roster.SetPerson{Person: person})
-		}
-
+		// Adding that many people one by one would take several seconds.
+		apptest.Amend(r, protocol.GetRoom, func(info *protocol.RoomInfo) {
+			for i := len(info.People); i < roster.MaxPeople; i++ {
+				person := info.People[0]
+				person.ID = roster.PersonID(fmt.Sprint("p", i))
+				person.Name = fmt.Sprint("Nguyễn Văn An ", i+1)
+				info.People = append(info.People, person)
+			}
+		})
 		w := openSignIn(r)
-		w.ExpectText(i18n.N("signin.more_names", 20))
+
+		w.ExpectText(i18n.N("signin.more_names", roster.MaxPeople-80))
 		if n := len(apptest.FindAll[*widget.Card](w)); n != 80 {
 			r.T.Errorf("%d names are listed", n)
 		}
+
+		w.Act(func() { apptest.FindAll[*input.TextField](w)[0].SetText("an 5000") })
+		w.ExpectText("Nguyễn Văn An 5000")
 	})
 }
 

@@ -103,6 +103,7 @@ func TestInboxAsksToAnswerAnInvitation(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishMeeting()
 		w := r.Open(apptest.Member)
+		w.CheckCurrentLayout("home-invited")
 		tapOnlyRow(w, "Xác nhận dự họp: "+apptest.MeetingTitle)
 		w.Tap(i18n.T("rsvp.coming"))
 		expectEmptyInbox(w)
@@ -272,6 +273,7 @@ func TestInboxReportsWhatARestoreHasLost(t *testing.T) {
 		r.RestoreBackup(backup)
 		r.Reconnect()
 		w.Act(func() { w.Controller.Device.SignInAs(apptest.Secretary, servertest.PIN, false) })
+		w.CheckCurrentLayout("home-restored")
 
 		tapOnlyRow(w, "Máy chủ đã được khôi phục")
 		w.ExpectText(i18n.T("restored.lacks", lost))
@@ -412,13 +414,13 @@ func TestInboxLeadsThroughTheStepsOfOfficialDocuments(t *testing.T) {
 
 func TestLongInboxHasItsOwnPage(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		for i := range 6 {
+		for i := range 12 {
 			assignTask(r, task.ID(fmt.Sprint("t", i)), fmt.Sprint("Rà soát quỹ đất công tại xã số ", i), "2026-11-30")
 		}
 
 		w := r.Open(apptest.Member)
-		w.CheckLayouts("inbox", func() { w.Tap(i18n.T("inbox.all", 6)) })
-		if titles := cardTitles(w); len(titles) != 6 {
+		w.CheckLayouts("inbox", func() { w.Tap(i18n.T("inbox.all", 12)) })
+		if titles := cardTitles(w); len(titles) != 12 {
 			r.T.Errorf("the rows are %q", titles)
 		}
 	})

@@ -46,6 +46,7 @@ func TestShortListOfMeetingsHasNoFilters(t *testing.T) {
 		w := r.Open(apptest.Member)
 		w.OpenPlace(shell.PlaceMeetings)
 		w.ExpectSnapshot("meetings-list")
+		w.CheckCurrentLayout("meetings-list")
 		if len(apptest.FindAll[*input.Choice](w)) > 0 {
 			r.T.Error("a list of five meetings has filters")
 		}

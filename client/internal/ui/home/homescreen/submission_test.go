@@ -52,6 +52,8 @@ func TestSubmitReadAndWithdrawFiles(t *testing.T) {
 
 		w.Tap(i18n.T("submission.read"))
 		expectPage(w, left[0])
+		w.LowerResolution()
+		w.CheckCurrentLayout("handin-read")
 	})
 }
 
@@ -74,5 +76,19 @@ func TestLateSubmissionWithAReturnedFileAndAnUpload(t *testing.T) {
 		w.Tap(i18n.T("submission.do"))
 		w.CheckLayouts("handin", open)
 		w.ExpectText("Đề án đã sửa.pdf")
+	})
+}
+
+func TestUploadInProgressIsNotClipped(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		requestSubmission(r)
+		w := r.Open(apptest.Reporter)
+		tapRow(w, i18n.T("inbox.submit_documents"))
+
+		r.Stall()
+		w.Desktop.Choose(pdf("Đề án.pdf"))
+		w.Tap(i18n.T("submission.do"))
+		w.ExpectText("Đề án.pdf")
+		w.CheckCurrentLayout("handin-sending")
 	})
 }
