@@ -169,8 +169,8 @@ func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds
 }
 
 // bestGap returns an area without a control that is as high as one, such as the title of a page. It is as near to the
-// given width as possible, and then covers the least content. Its width is 0 if there is none.
-func (f *obstacles) bestGap(width float32) (best Bounds) {
+// given width as possible, and then covers the least content. Its width is 0 if there is none that is at least minWidth wide.
+func (f *obstacles) bestGap(minWidth, width float32) (best Bounds) {
 	margin := theme.Scaled(2)
 	height := theme.ControlSize()
 	lowestCost := float32(math.MaxFloat32)
@@ -188,7 +188,8 @@ func (f *obstacles) bestGap(width float32) (best Bounds) {
 			b := Bounds{X: c.X - 2*margin - w, Y: y, Width: w, Height: height}
 
 			misalignment := min(max(y-c.Y, c.Y-y), height/4) // with the control beside it
-			if cost := 2*height*(width-w) + 2*w*misalignment + b.overlap(f.content...); w > 0 && cost < lowestCost {
+			cost := 2*height*(width-w) + 2*w*misalignment + b.overlap(f.content...)
+			if w >= minWidth && cost < lowestCost {
 				best = b
 				lowestCost = cost
 			}

@@ -128,8 +128,8 @@ func (t *Toast) AvoidControls() {
 	area := f.bestArea(t.banner.HeightFor)
 	message := fyne.CanvasObject(NewFloating(t.banner))
 	if area.overlap(f.controls...) > 0 || area.Height > size.Height/2 {
-		area = f.bestGap(theme.Scaled(messageWidth))
-		if area.Width < minTextWidthBesideChips {
+		area = f.bestGap(minTextWidthBesideChips, theme.Scaled(messageWidth))
+		if area.Width == 0 {
 			area = f.bestArea(func(float32) float32 { return theme.ControlSize() })
 		}
 		message = t.shortMessage(area.Width)

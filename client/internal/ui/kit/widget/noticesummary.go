@@ -209,10 +209,10 @@ func (s *NoticeSummary) arrange(f *obstacles, banners []*Banner) []fyne.CanvasOb
 		width = max(width, theme.Scaled(minTextWidthBesideButton+1)) + buttonWidth
 	}
 
-	area := f.bestGap(min(width, theme.Scaled(messageWidth)))
+	area := f.bestGap(theme.Scaled(minTextWidth), min(width, theme.Scaled(messageWidth)))
 	render.Place(s, area.X, area.Y, area.Width, area.Height)
 	switch compact := banners[0].Compact; {
-	case area.Width < theme.Scaled(minTextWidth):
+	case area.Width == 0:
 		return nil
 	case len(banners) == 1 && compact != nil && compact.MinSize().Width <= area.Width:
 		compact.Resize(s.Size())
