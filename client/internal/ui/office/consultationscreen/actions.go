@@ -58,7 +58,8 @@ func (v *page) menu() (out []widget.MenuItem) {
 		})
 	})
 
-	add(c.Stage == meeting.StageOpen, "consultation.blank_form", icons.Download, func() {
+	// It stays for a member who is writing at the deadline, because the header would change its height without its menu.
+	add(c.Stage == meeting.StageOpen || v.form != nil, "consultation.blank_form", icons.Download, func() {
 		v.Shell.Download(protocol.GetBlankAnswerForm.At(v.id), "")
 	})
 
