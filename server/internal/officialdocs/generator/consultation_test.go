@@ -15,6 +15,11 @@ import (
 // sampleConsultation asks seven members, and its deadline is extended by a person and then after an outage. One member
 // answers and leaves, one leaves without an answer, and one answers late. The secretary sends the edits before submitting.
 func sampleConsultation(t *testing.T, edits ...meeting.Command) MeetingData {
+	return holdConsultation(t, edits...).data()
+}
+
+// holdConsultation returns the script of sampleConsultation, which is closed.
+func holdConsultation(t *testing.T, edits ...meeting.Command) *meetingScript {
 	const title = "Kế hoạch phòng, chống thiên tai năm 2027"
 	s := &meetingScript{t: t, translate: func() func(string, ...any) string { return vietnameseTranslator(t) }}
 	s.at(20, 8, 0).mustExecute(
@@ -86,7 +91,7 @@ func sampleConsultation(t *testing.T, edits ...meeting.Command) MeetingData {
 	s.at(25, 17, 15).mustExecute("", meeting.EndVote{Item: meeting.ConsultationItem, Vote: "q1"})
 	s.mustExecute("m7", answer(0, "Đến muộn"))
 
-	return s.data()
+	return s
 }
 
 func sampleAnswerForm(t *testing.T) (decree30.Document, error) {
@@ -130,4 +135,28 @@ func TestSummaryStatesRecusalsAndSilentConsent(t *testing.T) {
 	wantInDocument(t, plainText(doc), true, "Lê Văn F., Ủy viên. Lý do: Vợ là nhà thầu. Người này vẫn được tính", "Số phiếu gửi đi: 6.",
 		"Đồng ý: 5;", "6/7", "đã tính 1 người không trả lời", "Không trả lời trong thời hạn, được coi là đồng ý")
 	wantInDocument(t, plainText(doc), false, "là số người được gửi phiếu")
+}
+
+func TestMemberWhoIsReadmittedAfterTheCloseStaysLeftInTheSummary(t *testing.T) {
+	s := holdConsultation(t)
+	summary := func() string {
+		doc, err := s.data().OpinionSummary()
+		if err != nil {
+			t.Fatal(err)
+		}
+		return plainText(doc)
+	}
+
+	before := summary()
+	wantInDocument(t, before, true, "Thôi tham gia, ghi nhận ngày 23/11/2026")
+
+	// FollowSubject emits this event when the member is back in the audience of the poll's item.
+	readmission := s.events[len(s.events)-1]
+	readmission.Stream = meeting.Stream{Kind: meeting.StreamMeeting}
+	readmission.Body = meeting.ParticipantSet{Participant: numberedMember(5)}
+	s.events = append(s.events, readmission)
+
+	if after := summary(); after != before {
+		t.Errorf("the summary has changed from\n%s\nto\n%s", before, after)
+	}
 }
