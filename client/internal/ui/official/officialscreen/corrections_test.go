@@ -105,6 +105,7 @@ func TestCorrectSpeakerFromEditor(t *testing.T) {
 func TestCorrectionLayouts(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		holdTwoSittings(r)
+		blankPreview(r)
 		w := r.Open(apptest.Secretary, apptest.Phone)
 		openAttendanceForm(w)
 		w.ExpectSnapshot("corrections-attendance-phone")

@@ -249,15 +249,16 @@ func TestChangedFactNeedsExplicitChoice(t *testing.T) {
 func TestLongDocumentDrawsOnlyVisiblePassages(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		closeMeeting(r, orphaned)
-		addNotes(r, 100)
+		addNotes(r, 500)
+
 		w := showMinutes(r, apptest.Secretary, apptest.Size(1100, 1600))
-		w.ExpectNoText("Đoạn 99")
+		w.ExpectNoText("Đoạn 499")
 		if n := len(apptest.FindAll[*widget.Passage](w)); n > 40 {
 			r.T.Errorf("%d passages are drawn", n)
 		}
 
 		press(w, "editor.show")
-		w.ExpectText("Đoạn 99", "Thống nhất chủ trương.")
+		w.ExpectText("Đoạn 499", "Thống nhất chủ trương.")
 	})
 }
 

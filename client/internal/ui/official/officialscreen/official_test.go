@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"fyne.io/fyne/v2/canvas"
+
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/platform/osfile"
@@ -32,6 +34,7 @@ import (
 func closeInFrontOfSecretary(r *apptest.Room, options ...apptest.Option) *apptest.Window {
 	holdSitting(r)
 	w := r.Open(apptest.Secretary, options...)
+	w.LowerResolution()
 	r.Do(apptest.Chair, meeting.Close{})
 	return w
 }
@@ -68,6 +71,7 @@ func (c *clickCounter) comeBackAs(person meeting.PersonID) {
 	c.T.Helper()
 	c.person = person
 	c.Window = c.Open(person, c.size)
+	c.LowerResolution()
 
 	cards := apptest.FindAll[*widget.Card](c.Window)
 	at := slices.IndexFunc(cards, func(card *widget.Card) bool { return strings.HasSuffix(card.Data().Title, ": Biên bản") })
@@ -264,8 +268,15 @@ func TestChairReturnsADraftWithMarks(t *testing.T) {
 		w.ExpectText(i18n.T("issuing.marked_page", 2), secondPage)
 		w.ExpectNoText(i18n.T("reader.pen")) // the marks are read-only
 
+		withMarks := len(apptest.FindAll[*canvas.Image](w)) // marks are drawn as images over that of the page
+
 		press(w, "issuing.resubmit")
 		w.ExpectNoText(i18n.T("issuing.marked_page", 2))
+		w.Go(route.ListedOfficialDocument{Meeting: apptest.MeetingID, Ref: minutesRef, Page: 2})
+		w.ExpectText(secondPage)
+		if without := len(apptest.FindAll[*canvas.Image](w)); without >= withMarks {
+			r.T.Errorf("the page has %d images with the marks, and %d in the next submission", withMarks, without)
+		}
 	})
 }
 
@@ -366,9 +377,16 @@ func TestRefusedUploadIsExplainedAndCanBeRepeated(t *testing.T) {
 		press(w, "issuing.upload_signed")
 		w.ExpectText(failure)
 
-		w.Desktop.Choose(signWithAnotherProgram(r, minutes(r), apptest.Secretary))
+		signed := signWithAnotherProgram(r, minutes(r), apptest.Secretary)
+		r.Intercept(protocol.UploadSignedFile, apptest.ResetConnection)
+		w.Desktop.Choose(signed)
 		press(w, "issuing.upload_signed")
-		w.ExpectNoText(failure)
+		w.ExpectText(i18n.Refusal(session.CodeNetwork))
+
+		r.Intercept(protocol.UploadSignedFile, nil)
+		w.Desktop.Choose(signed)
+		press(w, "issuing.upload_signed")
+		w.ExpectNoText(failure, i18n.Refusal(session.CodeNetwork))
 		if !minutes(r).Latest().HasSignature(official.SecretarySigner) {
 			r.T.Error("the second upload has added no signature")
 		}

@@ -15,6 +15,7 @@ import (
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // otherClerk prepares meetings, but takes no part in the sample meeting.
@@ -108,6 +109,29 @@ func TestRegisterLayouts(t *testing.T) {
 		for name, person := range map[string]meeting.PersonID{"official-register": apptest.Secretary, "official-issued": apptest.Member} {
 			w := r.Open(person)
 			w.CheckLayouts(name, func() { w.OpenPlace(shell.PlaceDocuments) })
+		}
+	})
+}
+
+func TestRegisterHasEarlierYearsAndCancelledNumbers(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r, submitted, approved, numbered)
+		apptest.Amend(r, protocol.GetNumberRegister, func(register *protocol.NumberRegister) {
+			earlier := register.Entries[0]
+			earlier.Number = official.Number{Serial: 41, Date: "2025-12-20"}
+			earlier.State = official.Cancelled
+			register.Entries = append(register.Entries, earlier)
+		})
+
+		w := r.Open(apptest.Secretary, onDesk)
+		w.OpenPlace(shell.PlaceDocuments)
+		w.ExpectRow("41/BB-UBND", "20/12/2025", i18n.T("issuing.state_cancelled"))
+		if len(takeRequests(r, "/v1/register?year="+protocol.AllYears)) == 0 {
+			r.T.Error("the register of all years was not requested")
+		}
+
+		if list, row := w.TableRow("41/BB-UBND"); list.Rows()[len(list.Rows())-1].ID != row.ID {
+			r.T.Error("the oldest number is not the last")
 		}
 	})
 }

@@ -1,7 +1,11 @@
 package officialscreen_test
 
 import (
+	"bytes"
 	"fmt"
+	"image"
+	"image/png"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -19,6 +23,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/protocol"
 )
 
 const (
@@ -43,8 +48,20 @@ func onDesk(s *apptest.Setup) {
 	s.Size = fyne.NewSize(1366, 768)
 }
 
-// openSitting opens the sample meeting with everybody present. The first item is done, and the second is running.
+// blankPreview answers each request for the preview with one empty page. Typesetting the draft takes a third of a test's time.
+func blankPreview(r *apptest.Room) {
+	var page bytes.Buffer
+	r.Must(png.Encode(&page, image.NewGray(image.Rect(0, 0, 21, 30))))
+	r.Intercept(protocol.GetDraftPage, apptest.Reply(http.StatusOK, protocol.DraftPage{Pages: 1, Image: page.Bytes()}))
+}
+
+// realPreview ends blankPreview.
+func realPreview(r *apptest.Room) { r.Intercept(protocol.GetDraftPage, nil) }
+
+// openSitting opens the sample meeting with everybody present. The first item is done, and the second is running. It calls
+// blankPreview.
 func openSitting(r *apptest.Room) {
+	blankPreview(r)
 	r.PublishWithoutDocuments()
 	everybody := []meeting.PersonID{apptest.Chair, apptest.ViceChair, apptest.Reporter, apptest.Member, apptest.Secretary, apptest.Guest}
 	r.Do(apptest.Secretary, meeting.RecordPresence{People: everybody, As: attendance.Present})
@@ -151,6 +168,7 @@ func openMinutes(r *apptest.Room, person meeting.PersonID, stages ...stage) *app
 
 func showMinutes(r *apptest.Room, person meeting.PersonID, options ...apptest.Option) *apptest.Window {
 	w := r.Open(person, options...)
+	w.LowerResolution()
 	w.Go(minutesRoute)
 	return w
 }

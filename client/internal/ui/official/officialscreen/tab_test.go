@@ -42,7 +42,7 @@ func previewPages(w *apptest.Window) []*canvas.Image {
 
 func TestPreviewFollowsTheSavedTextWithoutMovingOrTakingTheFocus(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		closeMeeting(r, severalPages)
+		closeMeeting(r, severalPages, realPreview)
 		w := showMinutes(r, apptest.Secretary, onDesk)
 		scroll := previewScroll(w)
 		w.Act(func() {
@@ -78,8 +78,9 @@ func TestPreviewFollowsTheSavedTextWithoutMovingOrTakingTheFocus(t *testing.T) {
 
 func TestFailedPreviewIsRetriedOnRequest(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
 		r.Intercept(protocol.GetDraftPage, func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
-		w := openMinutes(r, apptest.Secretary)
+		w := showMinutes(r, apptest.Secretary, onDesk)
 		w.ExpectText(i18n.T("editor.preview_failed"), chairLabel)
 
 		r.Intercept(protocol.GetDraftPage, nil)
@@ -308,6 +309,7 @@ func saveTemplate(r *apptest.Room) {
 }
 
 func TestDownloadDrafts(t *testing.T) {
+	uitest.RequireDesktop(t)
 	apptest.Run(t, func(r *apptest.Room) {
 		w := openMinutes(r, apptest.Secretary, saveTemplate)
 		choose(w, "official.draft_word")

@@ -1,8 +1,10 @@
 package signscreen_test
 
 import (
+	"bytes"
 	"crypto/x509"
 	"encoding/json"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -36,7 +38,7 @@ var minutesRef = meeting.OfficialRef{Type: official.Minutes}
 
 // approveMinutes holds the sample meeting, in which the Secretary gives the commands, and approves its minutes.
 func approveMinutes(r *apptest.Room, commands ...meeting.Command) {
-	r.OpenSitting()
+	r.OpenSittingWithoutDocuments()
 	r.Do(apptest.Secretary, commands...)
 	r.Do(apptest.Chair, meeting.Close{})
 	r.Official(official.Minutes).Submit()
@@ -54,20 +56,10 @@ func boundIdentity(r *apptest.Room, name string, person meeting.PersonID) signte
 	return id
 }
 
-// signElsewhere signs the minutes without the screens.
-func signElsewhere(r *apptest.Room, person meeting.PersonID, role official.SignerRole) {
-	id := boundIdentity(r, r.Roster().People[person].Name, person)
-	begin := protocol.BeginSigning{SigningTarget: target(r, role), Certificates: id.Chain()}
-	progress := apptest.Fetch(r, person, protocol.StartSigning.With(begin, apptest.MeetingID, string(official.Minutes)))
-
-	signed := protocol.SignedDigest{Digest: progress.Digest, Signature: id.Sign(progress.Digest)}
-	apptest.Fetch(r, person, protocol.ContinueSigning.With(signed, apptest.MeetingID, string(official.Minutes), progress.ID))
-}
-
 func prepareSealing(r *apptest.Room, commands ...meeting.Command) {
 	approveMinutes(r, commands...)
-	signElsewhere(r, apptest.Chair, official.ChairSigner)
-	signElsewhere(r, r.Official(official.Minutes).Latest().Signers.Secretary.Person, official.SecretarySigner)
+	r.Official(official.Minutes).Sign(apptest.Chair, official.ChairSigner)
+	r.Official(official.Minutes).Sign(r.Official(official.Minutes).Latest().Signers.Secretary.Person, official.SecretarySigner)
 	r.Official(official.Minutes).Number(0)
 }
 
@@ -131,10 +123,31 @@ func expectSigned(w *apptest.Window, role official.SignerRole) {
 func expectFailure(w *apptest.Window, code string) {
 	w.T.Helper()
 	w.ExpectText(i18n.Refusal(code))
+	if !isOpen(w) || !i18n.HasTranslation("refusal."+code) {
+		w.T.Errorf("%s closes the page, or has no text of its own", code)
+	}
+
 	for _, field := range apptest.FindAll[*input.TextField](w) {
 		if field.Text() != "" {
 			w.T.Errorf("%s: the secret stays in its field", code)
 		}
+	}
+}
+
+// recordImage returns a function that checks whether the latest signature was requested with an image.
+func recordImage(r *apptest.Room) (expectImage func(want bool)) {
+	var sent bytes.Buffer
+	r.Intercept(protocol.StartSigning, func(reply http.ResponseWriter, request *http.Request) {
+		sent.Reset()
+		request.Body = io.NopCloser(io.TeeReader(request.Body, &sent))
+		r.Handler().ServeHTTP(reply, request)
+	})
+
+	return func(want bool) {
+		r.T.Helper()
+		var begin protocol.BeginSigning
+		r.Must(json.Unmarshal(sent.Bytes(), &begin))
+		apptest.ExpectEqual(r, "whether an image was sent", len(begin.Image) > 0, want)
 	}
 }
 
@@ -151,6 +164,7 @@ func selectedCertificate(w *apptest.Window) string {
 func TestReturningSignerOnlyTypesThePINAndLearnsWhyItFails(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		approveMinutes(r)
+		expectImage := recordImage(r)
 		own := boundIdentity(r, chairName, apptest.Chair)
 		token := signtest.NewToken(r.T, own)
 		w := openAsChair(r, tokenChoice(r.T, own))
@@ -178,6 +192,7 @@ func TestReturningSignerOnlyTypesThePINAndLearnsWhyItFails(t *testing.T) {
 
 		r.Reconnect()
 		expectSigned(w, official.ChairSigner)
+		expectImage(true)
 	})
 }
 
@@ -189,7 +204,7 @@ func TestKeyFileFailuresAreExplainedAndClearThePassword(t *testing.T) {
 		enterSecret(w, "wrong")
 		expectFailure(w, signing.CodeWrongPassword)
 
-		signElsewhere(r, apptest.Secretary, official.SecretarySigner)
+		r.Official(official.Minutes).Sign(apptest.Secretary, official.SecretarySigner)
 		enterSecret(w, signtest.Password)
 		expectFailure(w, protocol.CodeSigningOutdated)
 
@@ -203,13 +218,29 @@ func TestKeyFileFailuresAreExplainedAndClearThePassword(t *testing.T) {
 	})
 }
 
-// A test token cannot fail in these ways.
-func TestOtherTokenFailuresHaveAnExplanation(t *testing.T) {
-	for _, code := range []string{signing.CodeLastPINTry, signing.CodePINLocked, signing.CodeTokenRemoved, signing.CodeTokenFailed} {
-		if !i18n.HasTranslation("refusal." + code) {
-			t.Errorf("%s is not explained", code)
+func TestOtherTokenFailuresAreExplainedAndClearThePIN(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		approveMinutes(r)
+		own := boundIdentity(r, chairName, apptest.Chair)
+		token := signtest.NewToken(r.T, own)
+		w := openAsChair(r, tokenChoice(r.T, own))
+
+		// SoftHSM never locks a PIN or breaks, so these codes come from the server instead.
+		for _, code := range []string{signing.CodeLastPINTry, signing.CodePINLocked, signing.CodeTokenFailed} {
+			r.Intercept(protocol.StartSigning, apptest.Reply(http.StatusConflict, protocol.Problem{Code: code}))
+			enterSecret(w, signtest.PIN)
+			expectFailure(w, code)
 		}
-	}
+
+		r.Intercept(protocol.StartSigning, func(reply http.ResponseWriter, request *http.Request) {
+			if err := token.Unplug(); err != nil { // after the PIN, and before the signature
+				r.T.Error(err)
+			}
+			r.Handler().ServeHTTP(reply, request)
+		})
+		enterSecret(w, signtest.PIN)
+		expectFailure(w, signing.CodeTokenRemoved)
+	})
 }
 
 func TestOnlyAnUnambiguousCertificateIsSelected(t *testing.T) {
@@ -263,6 +294,7 @@ func TestOnlyAnUnambiguousCertificateIsSelected(t *testing.T) {
 func TestFirstSignatureWithKeyFileAndImageAsksForTheBinding(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		approveMinutes(r)
+		expectImage := recordImage(r)
 		id := signtest.New("Đỗ Khắc Tưởng", signtest.ECDSA()) // with another tone
 		key, err := os.ReadFile(id.WritePKCS12(r.T))
 		r.Must(err)
@@ -283,6 +315,7 @@ func TestFirstSignatureWithKeyFileAndImageAsksForTheBinding(t *testing.T) {
 		w.Tap(i18n.T("sign.sign"))
 		w.Tap(i18n.T("bindings.confirm"))
 		expectSigned(w, official.ChairSigner)
+		expectImage(true)
 
 		if got := r.Roster().Certificates[roster.FingerprintOf(id.Certificate.Raw)]; got.Person != apptest.Chair {
 			r.T.Errorf("the binding is %+v", got)
@@ -381,6 +414,7 @@ func TestSigningOnPaperClosesThePage(t *testing.T) {
 func TestAnotherUnitsSealImageIsNotReused(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		prepareSealing(r)
+		expectImage := recordImage(r)
 		council := signtest.New("Hội đồng nhân dân thành phố Hải Lam", signtest.ECDSA())
 		r.ChangeRoster(roster.SetCertificate{
 			Fingerprint: roster.FingerprintOf(council.Certificate.Raw),
@@ -398,6 +432,7 @@ func TestAnotherUnitsSealImageIsNotReused(t *testing.T) {
 		w.Fill(i18n.T("sign.pin"), signtest.PIN)
 		w.Tap(i18n.T("sign.seal"))
 		expectSigned(w, official.Seal)
+		expectImage(false)
 	})
 }
 
@@ -449,5 +484,41 @@ func TestLayouts(t *testing.T) {
 
 		remember(w, official.ChairSigner, signing.Choice{Method: signing.SignService})
 		w.CheckLayouts("sign-service", open)
+	})
+}
+
+func TestLayoutsWithoutATokenAndWithTwo(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		prepareSealing(r)
+		seal := boundIdentity(r, "Ủy ban nhân dân thành phố Hải Lam", "")
+		token := signtest.NewToken(r.T, seal)
+		choice := tokenChoice(r.T, seal)
+		w := r.Open(apptest.Secretary)
+
+		r.Must(token.Unplug())
+		w.CheckLayouts("sign-no-token", func() { openSignPage(w, official.Seal) })
+		w.ExpectText(i18n.T("sign.no_token"))
+
+		r.Must(token.PlugIn())
+		token.NewAnother(r.T, signtest.New(chairName, signtest.ECDSA()))
+		remember(w, official.Seal, choice)
+		w.CheckLayouts("seal-wrong-pin", func() {
+			openSignPage(w, official.Seal)
+			enterSecret(w, "1")
+		})
+	})
+}
+
+func TestLayoutsOfAProposedBinding(t *testing.T) {
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		approveMinutes(r)
+		w := openAsChair(r, keyFileChoice(r.T, signtest.New("Đỗ Khắc Tưởng", signtest.ECDSA())))
+		enterSecret(w, signtest.Password)
+
+		w = r.Show(w.Controller)
+		w.CheckLayouts("bindings-proposed", func() { w.Go(route.SigningKeys{}) })
+		w.ExpectText("Đỗ Khắc Tưởng", i18n.T("bindings.confirm"))
 	})
 }
