@@ -60,10 +60,12 @@ func TestAnswersAndErrorsMoveNoQuestionAndCoverNoButton(t *testing.T) {
 					r.T.Errorf("scale %v, %v: %s", scale, size, problem)
 				}
 				w.ExpectText(i18n.T("consultation.choose", 1))
+				apptest.ExpectEqual(r, "the number of messages", uitest.CountMessages(w.Canvas), 1)
 				expectStill("a missing answer")
 
 				choose(w, 0, agree)
 				w.ExpectNoText(i18n.T("consultation.choose", 1))
+				apptest.ExpectEqual(r, "the number of messages after the answer", uitest.CountMessages(w.Canvas), 0)
 				expectStill("an answer")
 
 				choose(w, 0, disagree)
@@ -82,20 +84,22 @@ func TestAnswersAndErrorsMoveNoQuestionAndCoverNoButton(t *testing.T) {
 	}
 }
 
-// The deadline passes only once in a room, so each window is checked at one text scale.
+// The deadline passes only once in a room, so each window needs a room of its own.
 func TestReminderAndDeadlineMoveNoQuestion(t *testing.T) {
-	for i, size := range windowSizes {
-		apptest.Run(t, func(r *apptest.Room) {
-			sendPoll(r)
-			skipToDeadline(r)
-			w, expectStill := openFormAtItsEnd(r, textScales[len(textScales)-1-i], size)
+	for _, scale := range textScales {
+		for _, size := range windowSizes {
+			apptest.Run(t, func(r *apptest.Room) {
+				sendPoll(r)
+				skipToDeadline(r)
+				w, expectStill := openFormAtItsEnd(r, scale, size)
 
-			r.DoIn(pollID, apptest.Secretary, meeting.RemindConsulted{})
-			expectStill("a reminder")
+				r.DoIn(pollID, apptest.Secretary, meeting.RemindConsulted{})
+				expectStill("a reminder")
 
-			waitForResult(r)
-			w.ExpectText(i18n.T("consultation.too_late_help"))
-			expectStill("the deadline")
-		})
+				waitForResult(r)
+				w.ExpectText(i18n.T("consultation.too_late_help"))
+				expectStill("the deadline")
+			})
+		}
 	}
 }

@@ -280,3 +280,11 @@ func TestLayouts(t *testing.T) {
 		})
 	})
 }
+
+func TestLayoutsOfAFolderForAMember(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		fillLibrary(r)
+		w := r.Open(apptest.Member)
+		w.CheckLayouts("folder-member", func() { openLibrary(w, lawsFolder) })
+	})
+}

@@ -2,6 +2,7 @@ package statsscreen_test
 
 import (
 	"bytes"
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/security"
 	"phonghop/shared/domain/task"
@@ -239,17 +241,95 @@ func TestChairIsNotOfferedTheExportOfTheOffice(t *testing.T) {
 	})
 }
 
-func TestLayouts(t *testing.T) {
-	for _, key := range []string{"stats.by_member", "stats.by_meeting", "stats.by_poll", "stats.by_unit"} {
-		t.Run(key, func(t *testing.T) {
-			apptest.Run(t, func(r *apptest.Room) {
-				fillYear(r)
-				w := r.Open(apptest.Secretary)
-				w.CheckLayouts(key, func() {
-					w.OpenPlace(shell.PlaceStatistics)
-					w.Tap(i18n.T(key))
-				})
-			})
+// busyYear returns the figures of a year with 46 meetings, which would take too long to hold.
+func busyYear() protocol.Statistics {
+	f := protocol.Statistics{
+		WholeOffice:     true,
+		RestrictedItems: 2,
+		Total:           protocol.MeetingFigures{Meetings: 46, Expected: 276, Attended: 257, Pages: 9000, PagesNotPrinted: 184_300},
+		UnitTotal:       protocol.UnitFigures{TasksOnTime: 71, TasksLate: 4, TasksOverdue: 5, TasksOpen: 18},
+	}
+
+	f.Period = org.Period{From: "2026-01-01", Until: "2026-12-31"}
+	for i, n := range []int{3, 2, 4, 3, 5, 4, 3, 3, 4, 5, 4, 6} {
+		f.Months = append(f.Months, protocol.MonthFigures{
+			Month:          fmt.Sprintf("2026-%02d", i+1),
+			MeetingFigures: protocol.MeetingFigures{Meetings: n},
 		})
 	}
+
+	ended := time.Date(2026, 11, 24, 4, 0, 0, 0, time.UTC)
+	f.Meetings = []protocol.MeetingStatistics{
+		{
+			Title:          "Phiên họp chuyên đề về giải ngân vốn đầu tư công",
+			Ended:          ended.AddDate(0, 0, -9),
+			MeetingFigures: protocol.MeetingFigures{Expected: 1, Attended: 1, Unrecorded: 5},
+		},
+		{
+			Title: "Phiên họp thường kỳ Ủy ban nhân dân thành phố tháng 11 năm 2026",
+			Ended: ended,
+			MeetingFigures: protocol.MeetingFigures{
+				Minutes:              185,
+				TimedMeetings:        1,
+				Expected:             6,
+				Attended:             5,
+				Speeches:             14,
+				MeetingsWithSpeeches: 1,
+			},
+		}}
+
+	f.Polls = []protocol.PollStatistics{{
+		Title:     "Dự thảo Kế hoạch cải cách hành chính năm 2027",
+		Ended:     ended,
+		Replies:   protocol.Replies{Asked: 6, Answered: 5},
+		Questions: protocol.VoteCounts{Passed: 2},
+	}}
+
+	for i, p := range [][2]string{{"Đỗ Khắc Tường", "Chủ tịch UBND thành phố"}, {"Lưu Thị Hoài Ngân", "Phó Chủ tịch Thường trực"},
+		{"Nguyễn Hữu Trạch", "Giám đốc Sở Tài chính"}, {"Lê Bá Khoát", "Giám đốc Sở Xây dựng"}, {"Trịnh Công Thước", "Giám đốc Sở Y tế"}} {
+		f.People = append(f.People, protocol.PersonFigures{
+			Name:                 p[0],
+			Position:             p[1],
+			Sittings:             46 - 9*i,
+			Attended:             45 - 9*i,
+			MeetingsWithSpeeches: 9,
+			Speeches:             112 - 21*i,
+			Replies:              protocol.Replies{Asked: 21, Answered: 21 - i},
+		})
+	}
+
+	f.People = append(f.People, protocol.PersonFigures{Name: "Tạ Minh Khuê", Position: "Giám đốc Sở Nội vụ", Unrecorded: 1})
+	f.Units = []protocol.UnitFigures{
+		{Unit: "Sở Công Thương", TasksOnTime: 8, TasksOpen: 2, TasksLate: 3},
+		{Unit: "Sở Nội vụ", TasksOpen: 2},
+		{Unit: "Sở Nông nghiệp và Môi trường", TasksOnTime: 13, TasksOpen: 3, TasksOverdue: 1},
+		{Documents: 11},
+		{Unit: "Sở Tài chính", Documents: 30, LateDocuments: 6, TasksOnTime: 22, TasksOpen: 5, TasksLate: 1},
+		{Unit: "Sở Xây dựng", TasksOnTime: 17, TasksOpen: 6, TasksOverdue: 4},
+	}
+
+	return f
+}
+
+func TestTablesOfABusyYear(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.Intercept(protocol.GetStatistics, apptest.Reply(http.StatusOK, busyYear()))
+		w := r.Open(apptest.Secretary)
+
+		for key, texts := range map[string][]string{
+			"stats.by_member":  {"184.300", "Trịnh Công Thước", "45/46"},
+			"stats.by_meeting": {"giải ngân vốn đầu tư công", "5/6"},
+			"stats.by_poll":    {"Dự thảo Kế hoạch cải cách hành chính năm 2027", "5/6"},
+			"stats.by_unit":    {"Sở Nông nghiệp và Môi trường"},
+		} {
+			openTable := func() {
+				w.OpenPlace(shell.PlaceStatistics)
+				w.Tap(i18n.T(key))
+			}
+
+			w.CheckLayouts(key, openTable)
+			openTable()
+			w.ExpectText(texts...)
+		}
+	})
 }

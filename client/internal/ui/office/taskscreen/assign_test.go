@@ -97,6 +97,8 @@ func TestSecretaryAssignsATaskFromAConclusionForTheChair(t *testing.T) {
 
 		w = r.Open(apptest.Secretary)
 		w.CheckLayouts("task-conclusion", func() { w.Go(conclusionPage) })
+
+		w.Go(conclusionPage)
 		w.Tap(conclusionTask)
 		press(w, "task.give_now")
 

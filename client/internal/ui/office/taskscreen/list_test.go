@@ -116,6 +116,7 @@ func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 
 // Saving the list takes two taps in every file format.
 func TestExportTaskList(t *testing.T) {
+	uitest.RequireDesktop(t)
 	apptest.Run(t, func(r *apptest.Room) {
 		addTasks(r)
 		w := r.Open(user)
