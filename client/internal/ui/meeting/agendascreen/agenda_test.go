@@ -3,6 +3,7 @@ package agendascreen_test
 import (
 	"fmt"
 	"net/http"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -15,7 +16,6 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/meeting/agendascreen"
-	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -126,11 +126,14 @@ func TestRunningTimeRedrawsOnlyOnceAMinute(t *testing.T) {
 
 func TestPageDownloadProgressDoesNotRedraw(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		const pages = 24
+		const pages = 100
 		r.PublishMeeting()
 		w := openMeeting(r, apptest.Member)
 		r.Intercept(protocol.GetPageImage, func(rw http.ResponseWriter, request *http.Request) { // a slow link
-			time.Sleep(2 * time.Second)
+			time.Sleep(time.Second)
+			query := request.URL.Query()
+			query.Set("width", strconv.Itoa(protocol.WidthThumb)) // larger images would take seconds to encode
+			request.URL.RawQuery = query.Encode()
 			r.Handler().ServeHTTP(rw, request)
 		})
 		r.Do(apptest.Secretary, r.NewDocument(apptest.BudgetItem, "long", "Phụ lục 2", pages))
@@ -212,6 +215,8 @@ func TestAgendaMarksWhatIsNew(t *testing.T) {
 		r.Do(apptest.Secretary, addLongItems(1)...)
 		w.CheckLayouts("agenda-news", func() { goToMeeting(w) })
 
+		goToMeeting(w)
+
 		chips := findCard(w, reportTitle).Data().Chips
 		if len(chips) != 1 || chips[0].Name() != i18n.T("reading_list.version") {
 			r.T.Errorf("the replaced document is not marked: %q", w.Texts())
@@ -242,9 +247,7 @@ func TestAgendaDuringTheSitting(t *testing.T) {
 		w.ExpectSnapshot("agenda-contrast-vi-dark")
 
 		w.Restart(func(s *apptest.Setup) { s.Preferences.LeftHand = true })
-		for _, problem := range uitest.LayoutProblems(w.Canvas) {
-			r.T.Errorf("left-handed: %s", problem)
-		}
+		w.CheckLayouts("agenda-left-hand", func() {})
 	})
 }
 
@@ -274,5 +277,13 @@ func TestOfflineAgendaCountsUnsentCommandsAndHidesARestrictedItem(t *testing.T) 
 		w.Back()
 		w.ExpectText(i18n.T("state.offline_reading") + " " + i18n.N("state.pending", 1))
 		w.CheckLayouts("agenda-offline", func() {})
+	})
+}
+
+func TestLayoutsForTheChair(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := r.Open(apptest.Chair)
+		w.CheckLayouts("agenda-chair", func() { goToMeeting(w) })
 	})
 }

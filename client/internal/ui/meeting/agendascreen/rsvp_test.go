@@ -177,12 +177,17 @@ func TestInviteeSeesWhyMeetingWasMovedOrCancelled(t *testing.T) {
 
 		w := r.Open(apptest.Member)
 		w.CheckLayouts("agenda-rescheduled", func() { goToMeeting(w) })
+		goToMeeting(w)
 		w.ExpectText("Chủ tọa đi công tác")
 		w.CheckLayouts("answer", func() { w.Go(replyDialog) })
+		w.Restart()
+		w.Go(replyDialog)
 		w.ExpectText("Chủ tọa đi công tác", i18n.T("schedule.answer_again"))
 
 		r.Do(apptest.Secretary, meeting.Cancel{Reason: "Tập trung ứng phó bão số 9"})
 		w.CheckLayouts("agenda-cancelled", func() { goToMeeting(w) })
+		w.Restart()
+		goToMeeting(w)
 		w.ExpectText(i18n.T("schedule.cancelled") + ": Tập trung ứng phó bão số 9")
 	})
 }
@@ -226,5 +231,25 @@ func TestDeputyIsNotOfferedAStandIn(t *testing.T) {
 		if want := []string{i18n.T("common.close"), i18n.T("rsvp.absent"), i18n.T("rsvp.coming")}; !slices.Equal(labels, want) {
 			r.T.Errorf("buttons = %q, want %q", labels, want)
 		}
+	})
+}
+
+func TestLayoutsBeforeTheSitting(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		invite(r)
+		r.Do(apptest.Secretary, meeting.RemindInvited{})
+		w := r.Open(apptest.Member)
+		w.CheckLayouts("agenda-invited", func() { goToMeeting(w) })
+
+		r.Do(apptest.Member, meeting.GiveRSVP{
+			Reply:    meeting.SendsSubstitute,
+			Name:     standInName,
+			Position: "Phó Chánh Văn phòng",
+			Reason:   "Đi công tác",
+		})
+		w.CheckLayouts("agenda-answered", func() { goToMeeting(w) })
+
+		w = r.Open(apptest.Chair)
+		w.CheckLayouts("agenda-before", func() { goToMeeting(w) })
 	})
 }

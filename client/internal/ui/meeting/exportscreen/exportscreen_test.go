@@ -316,11 +316,41 @@ func TestLayoutsOfARunningExport(t *testing.T) {
 func TestArchiveLayouts(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		closeMeeting(r)
+		apptest.Amend(r, protocol.GetArchiveContents, func(contents *protocol.ArchiveContents) {
+			contents.Warnings = append(contents.Warnings, protocol.ExportWarning{Code: protocol.WarningNoTimestamp, What: "Kết luận"})
+		})
+
 		w := r.Open(apptest.Secretary)
 		w.CheckLayouts("export-archive", func() { showDossier(w) })
 		w.CheckLayouts("export-archive-form", func() {
 			showDossier(w)
 			w.Tap(i18n.T("export.step_archive"))
+		})
+	})
+}
+
+func TestLayoutsOfAnArchiveWithWarnings(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r)
+		r.Intercept(protocol.GetExportStatus, func(w http.ResponseWriter, request *http.Request) {
+			apptest.Reply(http.StatusOK, protocol.ExportStatus{
+				ID:    request.PathValue("export"),
+				Name:  "SIP_H26.12.2026.07.VP.zip",
+				State: protocol.ExportDone,
+				Bytes: 5_200_000,
+				Warnings: []protocol.ExportWarning{
+					{Code: protocol.WarningNotPDFA, What: "Báo cáo"},
+					{Code: protocol.WarningNotPDFA, What: "Tờ trình"},
+				},
+			})(w, request)
+		})
+
+		w := r.Open(apptest.Secretary, func(s *apptest.Setup) { s.DownloadURL = func(string, string) {} })
+		w.CheckLayouts("export-archive-done", func() {
+			showDossier(w)
+			w.Tap(i18n.T("export.save_pack"))
+			w.Act(w.Shell.HideToast)
+			w.ExpectText(strings.Split(i18n.T("export.warning.not_pdfa", "|"), "|")...)
 		})
 	})
 }
