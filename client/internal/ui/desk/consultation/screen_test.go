@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -91,6 +93,28 @@ func TestSecretaryRenamesADocumentOfAReturnedDraft(t *testing.T) {
 	})
 }
 
+func TestEscapeInTheTextAreaLeavesTheFormAndAsksAboutTypedText(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openReturned(r)
+		pages := w.PageCount()
+		focusQuestions := func() {
+			w.Tap(i18n.T("common.edit"))
+			w.Canvas.Focus(w.Field(i18n.T("consultation.questions_field")).Focusable())
+		}
+
+		focusQuestions()
+		w.PressKey(fyne.KeyEscape)
+		apptest.ExpectEqual(r, "the number of pages", w.PageCount(), pages)
+
+		focusQuestions()
+		w.Type(" mới")
+		w.PressKey(fyne.KeyEscape)
+		w.ExpectText(i18n.T("desk.leave_ask"))
+		w.Tap(i18n.T("desk.leave"))
+		apptest.ExpectEqual(r, "the number of pages after leaving", w.PageCount(), pages)
+	})
+}
+
 func TestOffersOnlyResultsThatWereNotAnnounced(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		r.DraftMeeting()
@@ -117,24 +141,9 @@ func TestLayouts(t *testing.T) {
 	})
 }
 
-// CheckLayouts would fail: on a phone the header has no gap for the offline notice, which then stays over the end of the page.
-func TestReturnedDraftIsNotClipped(t *testing.T) {
-	uitest.RequireScreenshots(t)
+func TestLayoutsOfAReturnedDraft(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		w := openReturned(r)
-		for _, d := range uitest.Devices {
-			w.Restart(func(s *apptest.Setup) {
-				s.Preferences.Language = d.Language
-				s.Preferences.Scale = d.Scale
-			})
-			w.Go(route.Poll{ID: pollID})
-
-			for _, size := range d.Sizes {
-				w.Resize(size.Width, size.Height)
-				for _, problem := range uitest.LayoutProblems(w.Canvas) {
-					r.T.Errorf("%s, %v: %s", d, size, problem)
-				}
-			}
-		}
+		w.CheckLayouts("returned", func() { w.Go(route.Poll{ID: pollID}) })
 	})
 }

@@ -59,6 +59,14 @@ func expectAgenda(w *apptest.Window, want map[string]int) {
 	apptest.ExpectEqual(w.Room, "the agenda", got, want)
 }
 
+// expectOriginalReleased checks that the device no longer follows the meeting that the form has read.
+func expectOriginalReleased(w *apptest.Window) {
+	w.T.Helper()
+	if w.Controller.Device.CurrentLogin().IsMeetingDisplayed(apptest.MeetingID) {
+		w.T.Error("the original meeting stays open")
+	}
+}
+
 func expectNextMonth(w *apptest.Window) {
 	w.T.Helper()
 	s := newMeeting(w)
@@ -96,6 +104,7 @@ func TestBlankMeetingOffersPostponedItems(t *testing.T) {
 		w.Tap(i18n.T("desk.create"))
 
 		expectAgenda(w, map[string]int{personnel: 0})
+		expectOriginalReleased(w)
 		if _, ok := newMeeting(w).People[apptest.Guest]; ok {
 			r.T.Error("a guest of the earlier meeting is invited")
 		}
@@ -157,6 +166,7 @@ func TestCopyMeetingFromList(t *testing.T) {
 		w.Tap(i18n.T("desk.create"))
 
 		expectNextMonth(w)
+		expectOriginalReleased(w)
 		expectAgenda(w, map[string]int{report: 1, budget: 2, personnel: 0})
 		apptest.ExpectEqual(r, "the kind", newMeeting(w).Kind, "Phiên họp thường kỳ")
 	})

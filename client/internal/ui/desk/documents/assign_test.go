@@ -217,10 +217,16 @@ func manyFiles(items int) (files []apptest.File) {
 
 func TestManyFilesAtOnce(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
+		const items = 200
 		draftMeeting(r)
+		for n := len(r.State().Agenda) + 1; n <= items; n++ {
+			details := meeting.ItemDetails{Title: fmt.Sprint(n, " ", apptest.LongestTitle)}
+			r.Do(apptest.Secretary, meeting.AddItem{ID: meeting.ItemID(fmt.Sprint("i", n)), Type: meeting.ItemDiscuss, Details: details})
+		}
+
 		w := openWithoutSelection(r)
 		r.Disconnect() // so that the files stay in the queue
-		w.Drop(manyFiles(4)...)
+		w.Drop(manyFiles(items)...)
 
 		rejected := "Ghi âm 1.mp3, Ghi âm 2.mp3, Ghi âm 3.mp3, Ghi âm 4.mp3, Ghi âm 5.mp3, " + i18n.T("desk.files_others", "35")
 		w.ExpectText(i18n.T("desk.unsupported_drop") + ": " + rejected)

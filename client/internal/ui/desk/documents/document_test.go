@@ -148,6 +148,14 @@ func TestSignatureIsCalledValidOnlyIfItIsTrusted(t *testing.T) {
 		apptest.Fetch(r, apptest.Secretary, protocol.AddSignatureTrust.With(protocol.File{Data: authority}))
 		openAgenda(r).ExpectText(i18n.T("desk.signature_valid"))
 
+		apptest.Amend(r, protocol.GetDocumentInfo, func(info *protocol.DocumentInfo) {
+			for i := range info.Signatures {
+				info.Signatures[i].State = protocol.SignatureChanged
+			}
+		})
+		openAgenda(r).ExpectText(i18n.T("desk.signature_problem"))
+		r.Intercept(protocol.GetDocumentInfo, nil)
+
 		apptest.Fetch(r, apptest.Secretary, protocol.AddSignatureTrust.With(protocol.File{Data: revocations}))
 		openAgenda(r).ExpectText(i18n.T("desk.signature_problem"))
 	})

@@ -131,10 +131,10 @@ func TestManyUploadsOfAnItemAreListedInPartWithTheFailedOnes(t *testing.T) {
 		plugIn()
 		r.Disconnect()
 		w.Act(totalRow(w).OnRetry) // the failed file now follows waiting ones
-		addFiles(w, restrictedItem, numberedPDFs("b%d.pdf", 30)...)
+		addFiles(w, restrictedItem, numberedPDFs("b%d.pdf", 494)...)
 
 		apptest.ExpectEqual(r, "the rows, with the total", len(apptest.FindAll[*widget.ProgressRow](w)), 21)
-		w.ExpectText(i18n.T("desk.more_files", "16"))
+		w.ExpectText(i18n.T("desk.more_files", "480"))
 		texts := w.Texts()
 		if failed := slices.Index(texts, brokenFile.Name); failed < 0 || failed > slices.Index(texts, "a1.pdf") {
 			r.T.Errorf("the failed upload is not listed first: %q", texts)

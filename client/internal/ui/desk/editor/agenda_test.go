@@ -1,6 +1,7 @@
 package editor_test
 
 import (
+	"fmt"
 	"image/color"
 	"testing"
 	"time"
@@ -328,5 +329,42 @@ func TestPasteAgendaIsOneUndoStep(t *testing.T) {
 
 		w.Undo()
 		expectAgenda(r, report, budget, personnel, digitalPlan)
+	})
+}
+
+func TestAgendaWithAThousandDocumentsRendersOnlyVisibleRows(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		fillAgenda(r, hugeItemCount)
+		document := r.NewDocument("", "", "Tờ trình", 1)
+		document.Title = apptest.LongestTitle
+		for _, item := range r.State().Agenda[3:8] {
+			for n := range meeting.MaxDocuments {
+				document.Item = item
+				document.Document = meeting.DocumentID(fmt.Sprint(item, "-", n))
+				r.Do(apptest.Secretary, document)
+			}
+		}
+
+		w := r.OpenDesk(agendascreen.TabAgenda, apptest.Mouse)
+		agenda, _ := w.TableRow(report)
+		if n := len(agenda.Rows()); n < hugeItemCount+5*meeting.MaxDocuments {
+			r.T.Fatalf("the agenda has %d rows", n)
+		}
+
+		for _, width := range []float32{320, 5120, 1280} {
+			w.Resize(width, 900)
+			if cut := uitest.HorizontalOverflows(w.Canvas); len(cut) > 0 {
+				r.T.Errorf("%.0f wide: %q", width, cut[:min(len(cut), 5)])
+			}
+			if _, rendered := agendaList(w).RowCounts(); rendered > 40 {
+				r.T.Errorf("%.0f wide: %d rows are rendered", width, rendered)
+			}
+		}
+
+		agendaList(w).Scroll().Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -999_999)})
+		if handleOf(w, hugeItemID(hugeItemCount)) == nil {
+			r.T.Error("after scrolling to the end, the last row is missing")
+		}
 	})
 }

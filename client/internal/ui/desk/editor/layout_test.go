@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -49,31 +50,46 @@ func useLongestTexts(r *apptest.Room) {
 	)
 }
 
-func TestLayouts(t *testing.T) {
-	for name, open := range map[string]func(w *apptest.Window){
-		"agenda":        func(*apptest.Window) {},
-		"item":          func(w *apptest.Window) { w.PressCell(apptest.LongestWord, 0) },
-		"item-form":     func(w *apptest.Window) { editItem(w, apptest.LongestWord) },
-		"sub-item-form": func(w *apptest.Window) { w.TapInRowMenu(personnel, i18n.T("desk.add_sub_item")) },
-		"paste":         pasteAgenda,
+// runLayouts checks the pages that the functions open from an agenda with the longest texts, which has at least itemCount items.
+func runLayouts(t *testing.T, itemCount int, pages map[string]func(w *apptest.Window)) {
+	t.Helper()
+	uitest.RequireScreenshots(t)
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		useLongestTexts(r)
+		fillAgenda(r, itemCount)
+
+		w := r.Open(apptest.Secretary)
+		for name, open := range pages {
+			w.CheckLayouts(name, func() {
+				w.GoToTab(agendascreen.TabAgenda)
+				open(w)
+			})
+		}
+	})
+}
+
+func TestLayoutsOfALongAgenda(t *testing.T) {
+	runLayouts(t, hugeItemCount, map[string]func(w *apptest.Window){"agenda": func(*apptest.Window) {}})
+}
+
+func TestLayoutsOfAnItem(t *testing.T) {
+	runLayouts(t, 0, map[string]func(w *apptest.Window){
+		"item": func(w *apptest.Window) { w.PressCell(apptest.LongestWord, 0) },
 		"audience": func(w *apptest.Window) {
 			w.PressCell(personnel, 0)
 			w.Choose(i18n.T("desk.people"), i18n.T("desk.audience_choose"))
 		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			apptest.Run(t, func(r *apptest.Room) {
-				draftMeeting(r)
-				useLongestTexts(r)
+	})
+}
 
-				w := r.Open(apptest.Secretary)
-				w.CheckLayouts(name, func() {
-					w.GoToTab(agendascreen.TabAgenda)
-					open(w)
-				})
-			})
-		})
-	}
+func TestLayoutsOfTheForms(t *testing.T) {
+	runLayouts(t, 0, map[string]func(w *apptest.Window){
+		"item-form":     func(w *apptest.Window) { editItem(w, apptest.LongestWord) },
+		"new-item-form": func(w *apptest.Window) { w.Tap(i18n.T("desk.add_item_short")) },
+		"sub-item-form": func(w *apptest.Window) { w.TapInRowMenu(personnel, i18n.T("desk.add_sub_item")) },
+		"paste":         pasteAgenda,
+	})
 }
 
 func TestLayoutOfAnEmptyAgenda(t *testing.T) {

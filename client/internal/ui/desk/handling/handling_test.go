@@ -144,6 +144,9 @@ func TestLayoutsOfTheRulesAndTheRegister(t *testing.T) {
 
 		w = r.Open(apptest.Secretary)
 		w.CheckLayouts("register", func() { openForReport(w, "handling.register") })
+
+		w.Restart()
+		openForReport(w, "handling.register")
 		w.ExpectText(i18n.T("handling.recipients", "Trần Thu Vân, Đỗ Khắc Tường"), i18n.T("handling.recalled"))
 	})
 }

@@ -107,6 +107,9 @@ func TestMailServerOutageIsReportedOnceAndPolledUntilItIsTooLate(t *testing.T) {
 		reports := slices.DeleteFunc(w.Texts(), func(text string) bool { return text != outage })
 		apptest.ExpectEqual(r, "the number of reports", len(reports), 1)
 		expectCell(w, chairName, deliveryColumn, i18n.T("emails.kind.waiting"))
+		if slices.Contains(w.Texts(), i18n.T("emails.kind.sent")) {
+			r.T.Error("an e-mail is shown as sent")
+		}
 
 		w.ShowTab(agendascreen.TabAgenda)
 		r.Wait(5 * time.Minute)

@@ -3,6 +3,8 @@ package participants_test
 import (
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/meeting/agendascreen"
@@ -65,5 +67,32 @@ func TestLayoutsOfAReply(t *testing.T) {
 			open()
 			w.Tap(i18n.T("rsvp.make_account"))
 		})
+	})
+}
+
+func TestLayoutsOfTheLongestReply(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		collectReplies(r)
+		r.Do(apptest.Member, meeting.GiveRSVP{
+			Reply:  meeting.SendsSubstitute,
+			Name:   apptest.LongestName,
+			Reason: string([]rune(apptest.LongestWord)[:meeting.MaxRSVPReasonLen]),
+		})
+
+		w := r.Open(apptest.Secretary)
+		w.CheckLayouts("replies", func() { w.GoToTab(agendascreen.TabInvitation) })
+	})
+}
+
+func TestLongListOfParticipantsScrollsToItsEnd(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.DraftMeeting()
+		names := apptest.NumberedNames("Nguyễn Hoàng Phương Thảo", 60)
+		r.AddMembers(names...)
+
+		w := r.OpenDesk(agendascreen.TabPeople, apptest.Mouse)
+		people, _ := w.TableRow(names[len(names)-1])
+		w.Act(func() { people.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd}) })
+		w.ExpectText(people.Rows()[len(people.Rows())-1].Cells[0].Text)
 	})
 }
