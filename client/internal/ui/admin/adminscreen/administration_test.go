@@ -2,6 +2,7 @@ package adminscreen_test
 
 import (
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -216,13 +217,23 @@ func TestSectionSaysWhenTheDeviceIsOffline(t *testing.T) {
 	})
 }
 
+// fillTables adds 40 people, and 40 records to the log.
+func fillTables(r *apptest.Room) {
+	for i := range 40 {
+		r.ChangeRoster(roster.SetPerson{Person: roster.Person{
+			ID:       roster.PersonID(fmt.Sprint("p", i)),
+			Kind:     roster.KindPerson,
+			Name:     "Nguyễn Thị Minh Thư",
+			Position: "Chuyên viên",
+		}})
+	}
+	reportOpenedFiles(r, apptest.Member, 40)
+}
+
 func TestLongTablesShowSixteenRowsOnALaptop(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	apptest.Run(t, func(r *apptest.Room) {
-		for i := range 20 {
-			r.AddPerson(roster.Person{ID: roster.PersonID(fmt.Sprint("p", i)), Name: "Nguyễn Thị Minh Thư", Position: "Chuyên viên"})
-		}
-		reportOpenedFiles(r, apptest.Member, 20)
+		fillTables(r)
 
 		w := r.Open(apptest.Secretary, laptop, apptest.Mouse)
 		for _, section := range []string{"people", "documents", "log"} {
@@ -238,6 +249,18 @@ func TestLongTablesShowSixteenRowsOnALaptop(t *testing.T) {
 func TestEveryTabFitsAPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	apptest.Run(t, func(r *apptest.Room) {
+		fillTables(r)
+		addUnitAdministrator(r)
+		neglectServer(r)
+
+		backups := protocol.Backups{Folder: "/srv/sao-luu", Last: apptest.StartTime}
+		for i := range 40 {
+			made := apptest.StartTime.AddDate(0, 0, -i)
+			name := "room-4tq/" + made.Format("20060102-150405") + ".json"
+			backups.Backups = append(backups.Backups, protocol.Backup{Name: name, Created: made})
+		}
+		r.Intercept(protocol.GetBackups, apptest.Reply(http.StatusOK, backups))
+
 		w := r.Open(apptest.Secretary, apptest.Phone)
 		var sections []string
 		for _, s := range adminscreen.Sections(w.Controller.Agenda.Meetings()) {
@@ -246,7 +269,8 @@ func TestEveryTabFitsAPhone(t *testing.T) {
 		slices.Sort(sections)
 		sections = slices.Compact(sections)
 
-		for _, option := range []apptest.Option{apptest.Phone, apptest.LargeText, apptest.English} { // they add up
+		normalText := func(s *apptest.Setup) { s.Preferences.Scale = 1 }
+		for _, option := range []apptest.Option{apptest.Phone, apptest.LargeText, apptest.English, normalText} { // they add up
 			w.Restart(option)
 			for _, section := range sections {
 				show(w, section)

@@ -143,7 +143,7 @@ func TestRecordLeadsToAllRecordsAboutItsDocument(t *testing.T) {
 
 func TestScrollingReachesTheEndOfALongLog(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		const pages, pageSize = 4, 200
+		const pages, pageSize = 25, 200
 		reportOpenedFiles(r, apptest.Member, pages*pageSize-1)
 		w := r.OpenSection("log", laptop, apptest.Mouse)
 		filterLog(w, topicFilter, i18n.T("audit.topic.documents"))
@@ -206,6 +206,17 @@ func TestLogLayouts(t *testing.T) {
 		w.ExpectText(i18n.T("audit.forwarding", "siem.example.vn:6514"))
 		w.ExpectSnapshot("audit-log-phone-en")
 
+		apptest.Amend(r, protocol.ReadAuditLog, func(log *protocol.AuditLog) {
+			log.Forwarding = &protocol.AuditForwarding{Server: "siem.example.vn:6514"}
+			log.Alerts = 1
+			log.Records = append(log.Records, protocol.AuditRecord{
+				At:       apptest.StartTime,
+				What:     protocol.AuditBulkDownload,
+				Category: protocol.AuditAlerts,
+				Name:     "Lê Thu Hà",
+				Detail:   "30",
+			})
+		})
 		w = r.Show(w.Controller)
 		checkPage(w, "audit-log", "log", nil)
 		checkPage(w, "audit-record", "log", func() { w.PressCell("tệp 1.pdf", 0) })

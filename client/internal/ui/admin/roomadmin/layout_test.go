@@ -37,6 +37,7 @@ func TestRosterLayouts(t *testing.T) {
 		w.PressCell(reporterName, 0)
 		w.ExpectSnapshot("person")
 
+		r.ChangeRoster(roster.SetRoomName{Name: string([]rune(apptest.LongestWord)[:roster.MaxName])})
 		w = r.Show(w.Controller)
 		tapInPerson := func(name string, labelKeys ...string) func() {
 			return func() {
@@ -69,6 +70,7 @@ func TestNewPersonLayouts(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		addOtherRooms(r)
 		w := r.Open(apptest.Secretary)
+		checkPage(w, "new-person", "people", func() { w.Tap(i18n.T("desk.add_person")) })
 		checkPage(w, "new-outsider", "people", func() {
 			w.Tap(i18n.T("desk.add_person"))
 			w.Tap(i18n.T("desk.kind_outsider"))

@@ -1,11 +1,15 @@
 package roomadmin_test
 
 import (
+	"fmt"
 	"testing"
+
+	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -81,5 +85,30 @@ func TestRemovalStopsAtTheFirstFailure(t *testing.T) {
 		w.Tap(i18n.T("common.remove"))
 		w.Tap(i18n.T("common.remove"))
 		w.ExpectText(i18n.Refusal("network"), memberName)
+	})
+}
+
+func TestRosterOf2000PeopleScrollsToItsEnd(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		const count = 2000
+		for i, name := range apptest.NumberedNames("Trần Thị Mai", count) {
+			r.ChangeRoster(roster.SetPerson{Person: roster.Person{
+				ID:       roster.PersonID(fmt.Sprint("p", i)),
+				Kind:     roster.KindPerson,
+				Name:     name,
+				Position: "Chuyên viên",
+				Order:    1000 + i,
+			}})
+		}
+
+		w := openRosterAtDesk(r)
+		w.TickRows(reporterName)
+		w.ExpectText(i18n.T("table.selected", "1"))
+
+		last := fmt.Sprint("Trần Thị Mai ", count)
+		w.ExpectNoText(last)
+		people, _ := w.TableRow(last)
+		w.Act(func() { people.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd}) })
+		w.ExpectText(last)
 	})
 }
