@@ -156,6 +156,9 @@ func (v *page) progress() fyne.CanvasObject {
 	if isSaved := e.State == protocol.ExportDone && v.Shell.Options.DownloadURL == nil; e.ID == "" || (isSaved && len(e.Warnings) == 0) {
 		return nil // a toast reports a saved file
 	}
+	if e.State == protocol.ExportDone && len(e.Warnings) > 0 && v.Shell.IsCramped() {
+		return nil // the bar would leave no room for the warnings
+	}
 
 	row := widget.NewProgressRow(icons.Download, e.Name)
 	size := i18n.FormatFileSize(e.Bytes)
