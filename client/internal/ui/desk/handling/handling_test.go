@@ -139,14 +139,14 @@ func TestLayoutsOfTheRulesAndTheRegister(t *testing.T) {
 
 		setRules(r, meeting.Handling{Recall: meeting.RecallAfterItem, Grade: meeting.GradeSecret}.WithImpliedRules())
 		r.Do(apptest.Secretary, meeting.Publish{})
-		r.Open(apptest.Chair).Go(route.DocumentInAgenda{Meeting: apptest.MeetingID, Item: apptest.ReportItem, Document: apptest.Report})
+		for _, reader := range []meeting.PersonID{apptest.Secretary, apptest.Chair} {
+			r.Open(reader).Go(route.DocumentInAgenda{Meeting: apptest.MeetingID, Item: apptest.ReportItem, Document: apptest.Report})
+		}
 		setRules(r, meeting.Handling{Recall: meeting.RecallNow, Grade: meeting.GradeSecret}.WithImpliedRules())
 
 		w = r.Open(apptest.Secretary)
-		w.CheckLayouts("register", func() { openForReport(w, "handling.register") })
-
-		w.Restart()
 		openForReport(w, "handling.register")
 		w.ExpectText(i18n.T("handling.recipients", "Trần Thu Vân, Đỗ Khắc Tường"), i18n.T("handling.recalled"))
+		w.CheckLayouts("register", func() { openForReport(w, "handling.register") })
 	})
 }

@@ -345,7 +345,7 @@ func TestLayoutsOfAnArchiveWithWarnings(t *testing.T) {
 			})(w, request)
 		})
 
-		w := r.Open(apptest.Secretary, func(s *apptest.Setup) { s.DownloadURL = func(string, string) {} })
+		w := r.Open(apptest.Secretary)
 		w.CheckLayouts("export-archive-done", func() {
 			showDossier(w)
 			w.Tap(i18n.T("export.save_pack"))
