@@ -24,6 +24,7 @@ type List struct {
 	tasks            map[ID]Task
 	bytesByTask      map[ID]int // encoded size of each task
 	totalBytes       int
+	finishedCount    int
 	evictionDisabled bool
 }
 
@@ -129,9 +130,15 @@ func (list *List) put(t Task) {
 	list.tasks[t.ID] = t
 	list.bytesByTask[t.ID] = len(data) + 1
 	list.totalBytes += len(data) + 1
+	if t.IsFinished() {
+		list.finishedCount++
+	}
 }
 
 func (list *List) remove(id ID) {
+	if list.tasks[id].IsFinished() {
+		list.finishedCount--
+	}
 	list.totalBytes -= list.bytesByTask[id]
 	delete(list.tasks, id)
 	delete(list.bytesByTask, id)
@@ -145,13 +152,11 @@ func (list *List) evictFinishedTasks() {
 		return
 	}
 
-	var over []Task
-	if len(list.tasks) > maxFinishedTasks {
-		over = slices.DeleteFunc(list.sortedByLastChange(), func(t Task) bool { return !t.IsFinished() })
-	}
-
-	for _, t := range over[:max(0, len(over)-maxFinishedTasks)] {
-		list.remove(t.ID)
+	if excess := list.finishedCount - maxFinishedTasks; excess > 0 {
+		finished := slices.DeleteFunc(list.sortedByLastChange(), func(t Task) bool { return !t.IsFinished() })
+		for _, t := range finished[:excess] {
+			list.remove(t.ID)
+		}
 	}
 
 	if list.totalBytes <= MaxListSize {

@@ -112,11 +112,10 @@ func TestMeetingsPollsAndDocumentsScrollToTheLastOf5000Rows(t *testing.T) {
 	})
 }
 
-// Beyond 200 tasks the server sorts them all for each command, so assigning task.MaxOpen would take minutes.
-func TestTasksScrollToTheLastOf200Rows(t *testing.T) {
+func TestTasksScrollToTheLastOf1000Rows(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		addTasks(r, 200)
-		expectLastRowAtTheEnd(openAtDesk(r), shell.PlaceTasks, 200)
+		addTasks(r, 1000)
+		expectLastRowAtTheEnd(openAtDesk(r), shell.PlaceTasks, 1000)
 	})
 }
 
