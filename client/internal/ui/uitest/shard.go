@@ -17,7 +17,7 @@ import (
 var shardableFlags = []string{"test.count", "test.paniconexit0", "test.testlogfile", "test.timeout"}
 
 // RunSharded runs the tests of a package in two processes, each with every second top-level test, and exits. Fyne has one app per
-// process, so tests with a window cannot use t.Parallel. Call it from the TestMain of a package whose tests take more than 10 s:
+// process, so tests with a window cannot use t.Parallel. Call it from the TestMain of a package whose tests take more than about 7 s:
 //
 //	func TestMain(m *testing.M) { uitest.RunSharded(m) }
 //
