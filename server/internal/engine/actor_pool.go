@@ -39,6 +39,7 @@ func newActorPool(options Options, epoch *LogEpochTracker, catalog *Catalog, onE
 	p.options.revisionByMeeting = &sync.Map{}
 	p.options.committedStateOf = p.committedStateOf
 	p.options.storedSummary = func(id string) []byte { return catalog.entry(id).Body }
+	p.options.itemsInOpenPolls = catalog.itemsInOpenPolls
 	p.options.onEvicted = func(actor *MeetingActor) {
 		onEvicted(actor.id, actor.stateVersion)
 		p.remove(actor.id)

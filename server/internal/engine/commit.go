@@ -224,7 +224,7 @@ func (a *MeetingActor) appendEvents(
 // missing file or a point outside the page. It checks permissions first, so that the error tells an unauthorized user
 // nothing about files or pages. It also gives the command the facts of another meeting, if it needs any.
 func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting.Refusal {
-	if refusal := a.addSubjectMeeting(c); refusal != nil {
+	if refusal := a.addSubjectFacts(c); refusal != nil {
 		return refusal
 	}
 

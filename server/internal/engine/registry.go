@@ -72,9 +72,10 @@ type Options struct {
 	// The actorPool sets the fields below for its actors.
 	committedStateOf    func(ctx context.Context, id string) (meeting.State, error)
 	storedSummary       func(id string) []byte // returns the stored summary body
-	onEvicted           func(*MeetingActor)    // called after an actor was evicted
-	stateVersionCounter *atomic.Uint64         // version counter shared by all meetings
-	revisionByMeeting   *sync.Map              // see MeetingReader.Revision
+	itemsInOpenPolls    func(id string) []meeting.ItemID
+	onEvicted           func(*MeetingActor) // called after an actor was evicted
+	stateVersionCounter *atomic.Uint64      // version counter shared by all meetings
+	revisionByMeeting   *sync.Map           // see MeetingReader.Revision
 }
 
 // Stats holds counters since the server started.

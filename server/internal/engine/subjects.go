@@ -95,10 +95,26 @@ func (c *Catalog) subjects() map[string]meeting.Subject {
 	return out
 }
 
+// itemsInOpenPolls returns the items of a meeting that have an open consultation.
+func (c *Catalog) itemsInOpenPolls(meetingID string) (out []meeting.ItemID) {
+	for _, s := range c.all() {
+		if poll := s.body.Consultation; poll.Subject.Meeting == meetingID && poll.Stage == string(meeting.StageOpen) {
+			out = append(out, poll.Subject.Item)
+		}
+	}
+	return out
+}
+
 func (b meetingSummaryBody) hasSubject() bool { return b.Consultation.Subject != meeting.Subject{} }
 
-// addSubjectMeeting sets Actor.SubjectMeeting if the command needs it. It does not wait for that meeting's goroutine.
-func (a *MeetingActor) addSubjectMeeting(c *Command) *meeting.Refusal {
+// addSubjectFacts sets Actor.ItemsInOpenPolls and Actor.SubjectMeeting if the command needs them. It does not wait for the other
+// meeting's goroutine.
+func (a *MeetingActor) addSubjectFacts(c *Command) *meeting.Refusal {
+	switch c.Payload.(type) {
+	case meeting.DeclareRecusal, meeting.WithdrawRecusal:
+		c.Actor.ItemsInOpenPolls = a.options.itemsInOpenPolls(a.id)
+	}
+
 	id := a.batch.state.SubjectMeetingFor(c.Payload)
 	if id == "" {
 		return nil

@@ -71,6 +71,32 @@ func TestPollLosesThoseWhoLeaveItsItem(t *testing.T) { // [Y9]
 	}
 }
 
+func TestRecusalsOfAnItemCannotChangeWhileItsPollIsOpen(t *testing.T) { // [Y9]
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		recuse := func(item meeting.ItemID, who meeting.PersonID) meeting.Command {
+			return meeting.DeclareRecusal{Item: item, Person: who, Reason: "Có người thân liên quan"}
+		}
+
+		fx.createDraft()
+		fx.mustSubmit("desk", "m1", meeting.AddItem{ID: "part", Parent: "i1", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Phần"}})
+		fx.mustSubmit("desk", "m1", meeting.AddItem{ID: "other", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Khác"}})
+		fx.mustSubmit("clerk", "p1", createPollFor("i1"))
+		fx.mustSubmit("clerk", "p1", meeting.PlanConsultation{Title: "Một", Questions: []string{"Thông qua"}, Workdays: 1})
+		fx.mustSubmit("clerk", "p1", meeting.SubmitConsultation{})
+		fx.mustSubmit("desk", "m1", recuse("i1", "deputy"))
+		fx.mustSubmit("head", "p1", meeting.SendConsultation{Submission: 1})
+
+		withdraw := meeting.WithdrawRecusal{Item: "i1", Person: "deputy"}
+		for _, c := range []meeting.Command{recuse("i1", "member"), recuse("part", "member"), withdraw} {
+			assertEqual(t, c.Kind(), fx.submitAndWait("desk", "m1", c).Code, string(meeting.PollIsOpen))
+		}
+		fx.mustSubmit("desk", "m1", recuse("other", "member"))
+
+		fx.mustSubmit("clerk", "p1", meeting.Cancel{Reason: "Có xung đột lợi ích"})
+		fx.mustSubmit("desk", "m1", recuse("i1", "member"))
+	})
+}
+
 func TestSubjectIsCheckedBeforeTheCreationIsCommitted(t *testing.T) { // [Y9]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()

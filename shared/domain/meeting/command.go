@@ -145,4 +145,6 @@ type Actor struct {
 	Roster roster.State
 	// SubjectMeeting is the meeting that State.SubjectMeetingFor names, with all its streams, or nil. Only the server sets it.
 	SubjectMeeting *State
+	// ItemsInOpenPolls lists the items of this meeting that have an open consultation. Only the server sets it, for a recusal.
+	ItemsInOpenPolls []ItemID
 }

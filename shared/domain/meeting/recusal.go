@@ -16,7 +16,8 @@ const (
 )
 
 // Commands on recusals. The person, a secretary or the chair may send them, except between the opening and the announcement
-// of a vote that the recusal covers. The person cannot change a recusal that somebody else recorded.
+// of a vote that the recusal covers, and while a poll on such an item is open. The person cannot change a recusal that somebody else
+// recorded.
 type (
 	// DeclareRecusal takes the ballot from the person's seat in the votes on the item's matter that open afterwards; see
 	// State.RecusalsFor. Reason is required; the item's audience reads it, and the documents print it. A secretary or
@@ -103,9 +104,7 @@ func (s State) recusalCovers(declaredIn, item ItemID, p VotePlan) bool {
 
 	// A council debates a draft in one item, and adopts it in another at the end of the session.
 	voted, _ := s.Contents[item].Document(p.About.Document)
-	isVotedFile := func(v Version) bool {
-		return voted.HasFile(v.Hash)
-	}
+	isVotedFile := func(v Version) bool { return voted.HasFile(v.Hash) }
 	for _, id := range s.itemWithSubItems(declaredIn) {
 		for _, doc := range s.Contents[id].Documents {
 			if slices.ContainsFunc(doc.Versions, isVotedFile) {
@@ -125,10 +124,8 @@ const carriedRecusalReason = "Theo ghi nhận tại cuộc họp trước"
 // of omitted.
 func (s State) CarryRecusals(item, to ItemID, omitted []ItemID, room roster.State) (out []Command) {
 	s.Agenda = slices.DeleteFunc(slices.Clone(s.Agenda), func(id ItemID) bool { return slices.Contains(omitted, id) })
-	recusals := s.RecusalsFor(item, VotePlan{})
-	for _, doc := range s.Contents[item].Documents {
-		var vote VotePlan
-		vote.About.Document = doc.ID
+	var recusals []poll.Recusal
+	for _, vote := range s.possibleVotes(item) {
 		recusals = append(recusals, s.RecusalsFor(item, vote)...)
 	}
 
@@ -138,6 +135,17 @@ func (s State) CarryRecusals(item, to ItemID, omitted []ItemID, room roster.Stat
 		}
 	}
 
+	return out
+}
+
+// possibleVotes returns the plan of a vote on the item itself, and one for each of its documents.
+func (s State) possibleVotes(item ItemID) []VotePlan {
+	out := []VotePlan{{}}
+	for _, doc := range s.Contents[item].Documents {
+		var vote VotePlan
+		vote.About.Document = doc.ID
+		out = append(out, vote)
+	}
 	return out
 }
 
@@ -218,6 +226,11 @@ func (d *decision) setRecusal(item ItemID, e RecusalSet) error {
 	// The roll of such a vote is fixed, so its result would contradict the recusal.
 	if d.state.HasVoteCoveredBy(item, Voting.isUnfinished) {
 		return newRefusal(VoteIsOpen, "recusal")
+	}
+	for _, polled := range d.actor.ItemsInOpenPolls {
+		if slices.ContainsFunc(d.state.possibleVotes(polled), func(p VotePlan) bool { return d.state.recusalCovers(item, polled, p) }) {
+			return newRefusal(PollIsOpen, "recusal")
+		}
 	}
 
 	d.emit(item, e)

@@ -80,6 +80,7 @@ const (
 	BodyMembersDiffer      Code = "body_members_differ"     // see State.DiffersFromBody
 	OutsideAudience        Code = "outside_audience"        // a person may not see the item to which it belongs
 	RecusedInSubject       Code = "recused_in_subject"      // the item to which it belongs still has the recusal
+	PollIsOpen             Code = "poll_is_open"            // an open one belongs to an item that the recusal covers
 	ConsultationCancelled  Code = "consultation_cancelled"
 	AnswerTooLate          Code = "answer_too_late" // the deadline has passed, or the consultation was closed
 	AnswersMissing         Code = "answers_missing" // closing early would take time from a member who has not answered
