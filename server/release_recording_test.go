@@ -210,6 +210,7 @@ func (r recording) replay(t *testing.T, room *servertest.Room) {
 			continue
 		}
 
+		e = e.withCurrentVersion(t)
 		awaited := slices.Clone(e.Received)
 		err := c.writeAndRead(e.Sent, func(got json.RawMessage) bool {
 			unmatched = append(unmatched, got)
@@ -241,7 +242,26 @@ func (r recording) sentMessages(t *testing.T) (out []protocol.Message) {
 	return out
 }
 
-func (r recording) protocolVersion(t *testing.T) int { return r.sentMessages(t)[0].Version }
+// withCurrentVersion returns a WebSocket exchange with today's protocol version in its hello and welcome.
+func (e exchange) withCurrentVersion(t *testing.T) exchange {
+	update := func(message json.RawMessage) json.RawMessage {
+		var fields map[string]json.RawMessage
+		noError(t, json.Unmarshal(message, &fields))
+		if fields["version"] != nil {
+			fields["version"] = fmt.Append(nil, protocol.Version)
+		}
+
+		updated, err := json.Marshal(fields)
+		noError(t, err)
+		return updated
+	}
+
+	out := exchange{Sent: update(e.Sent)}
+	for _, message := range e.Received {
+		out.Received = append(out.Received, update(message))
+	}
+	return out
+}
 
 // checkCommandsAreKnown decodes the client's commands, which it may send after its update.
 func (r recording) checkCommandsAreKnown(t *testing.T) {

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/protocol"
 )
 
 var releaseToRecord = flag.String("record-release", "", "write the fixtures of this version to testdata/releases")
@@ -26,9 +25,9 @@ const (
 	releaseRecording = "recording.json"
 )
 
-// The data folder and the backup of every release must still open and verify. While the protocol's version is the same, the
-// server must also answer that release's client as it did then. Afterwards it must still know the commands that the client may have
-// queued.
+// The data folder and the backup of every release must still open and verify. The server must still know the commands that the
+// release's client may have queued, and answer its requests as it did then. A deliberate change of the protocol needs an exception in
+// the replay.
 func TestReleasesStillWork(t *testing.T) {
 	if *releaseToRecord != "" {
 		recordRelease(t, filepath.Join("testdata", "releases", *releaseToRecord))
@@ -56,9 +55,7 @@ func TestReleasesStillWork(t *testing.T) {
 					t.Errorf("the start did not rebuild the lists: %s", out)
 				}
 
-				if recorded.protocolVersion(t) == protocol.Version {
-					recorded.replay(t, servertest.OpenSQLite(t, open(t, release), recorded.At))
-				}
+				recorded.replay(t, servertest.OpenSQLite(t, open(t, release), recorded.At))
 			})
 		}
 

@@ -9,8 +9,8 @@ import (
 )
 
 // Version is the protocol version. A client and a server with different versions cannot communicate; the older one is
-// asked to update. Version 1 was used only by builds before release 0.1.0.
-const Version = 2
+// asked to update. Release 0.1.0 has version 2.
+const Version = 3
 
 // Protocol limits.
 const (

@@ -319,7 +319,7 @@ func (tr *testRoom) dial(p person, client, url string, streams ...string) (*webs
 		at = append(at, jsonObject{"stream": s})
 	}
 
-	err = ws.WriteJSON(jsonObject{"type": "hello", "version": 2, "client_id": client, "program": "faults", "stream_positions": at})
+	err = ws.WriteJSON(jsonObject{"type": "hello", "version": 3, "client_id": client, "program": "faults", "stream_positions": at})
 	if err != nil {
 		return nil, errors.Join(err, ws.Close())
 	}
