@@ -78,8 +78,9 @@ func TestRecusalsOfAnItemCannotChangeWhileItsPollIsOpen(t *testing.T) { // [Y9]
 		}
 
 		fx.createDraft()
-		fx.mustSubmit("desk", "m1", meeting.AddItem{ID: "part", Parent: "i1", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Phần"}})
-		fx.mustSubmit("desk", "m1", meeting.AddItem{ID: "other", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Khác"}})
+		details := meeting.ItemDetails{Title: "Phần"}
+		fx.mustSubmit("desk", "m1", meeting.AddItem{ID: "part", Parent: "i1", Type: meeting.ItemOther, Details: details})
+		fx.mustSubmit("desk", "m1", meeting.AddItem{ID: "other", Type: meeting.ItemOther, Details: details})
 		fx.mustSubmit("clerk", "p1", createPollFor("i1"))
 		fx.mustSubmit("clerk", "p1", meeting.PlanConsultation{Title: "Một", Questions: []string{"Thông qua"}, Workdays: 1})
 		fx.mustSubmit("clerk", "p1", meeting.SubmitConsultation{})

@@ -1,4 +1,4 @@
-package inkview
+package inkview_test
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package pageview
+package pageview_test
 
 import (
 	"testing"
