@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/shared/domain/envelope"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
@@ -389,7 +390,7 @@ func checkPrivateEventExample(data []byte, seen map[string]bool) (ok bool, err e
 		return true, err
 	}
 
-	var in meeting.Envelope
+	var in envelope.Envelope
 	if err := json.Unmarshal(data, &in); err != nil {
 		return true, err
 	}

@@ -3,6 +3,8 @@ package meeting
 import (
 	"reflect"
 	"slices"
+
+	"phonghop/shared/domain/envelope"
 )
 
 // Apply returns the state after one event. It is deterministic and never fails: an event of an unknown kind, or one
@@ -25,8 +27,8 @@ type eventKey struct {
 // declareEvents fills these tables while the package is initialised. They never change afterwards.
 var (
 	applyByEvent = map[eventKey]func(State, Event) State{}
-	// eventTypeByKind has the events of version 1. If a kind gets a new version, DecodeBody must convert the older ones.
-	eventTypeByKind = map[string]reflect.Type{}
+	// eventTypes has the events of version 1. If a kind gets a new version, DecodeBody must convert the older ones.
+	eventTypes = envelope.Types[Body]{}
 )
 
 // declareEvent makes the event B known to the codec, and applies it in streams of one kind. apply must change only that
@@ -41,12 +43,12 @@ func declareEvent[B Body](stream StreamKind, apply func(State, B, Event) State) 
 func declareEvents(stream StreamKind, apply func(State, Event) State, bodies ...Body) struct{} {
 	for _, b := range bodies {
 		key := eventKey{stream, reflect.TypeOf(b)}
-		other, isTaken := eventTypeByKind[b.Kind()]
+		other, isTaken := eventTypes[b.Kind()]
 		if applyByEvent[key] != nil || (isTaken && other != key.body) {
 			panic("event " + b.Kind() + " is declared twice")
 		}
 		applyByEvent[key] = apply
-		eventTypeByKind[b.Kind()] = key.body
+		eventTypes[b.Kind()] = key.body
 	}
 	return struct{}{}
 }

@@ -3,6 +3,7 @@ package meeting
 import (
 	"reflect"
 
+	"phonghop/shared/domain/envelope"
 	"phonghop/shared/domain/roster"
 )
 
@@ -72,8 +73,8 @@ const (
 
 // declare fills these tables while the package is initialised. They never change afterwards.
 var (
-	rulesByCommand      = map[reflect.Type]command[Command]{}
-	clientCommandByKind = map[string]reflect.Type{}
+	rulesByCommand     = map[reflect.Type]command[Command]{}
+	clientCommandTypes = envelope.Types[Command]{}
 )
 
 // declare makes a command known to Decide and to the codec. Call it beside the command, as `var _ = declare(command[C]{…})`. It
@@ -101,13 +102,13 @@ func declareUntyped(c Command, rules command[Command]) struct{} {
 	}
 
 	t := reflect.TypeOf(c)
-	if _, isDeclared := rulesByCommand[t]; isDeclared || clientCommandByKind[c.Kind()] != nil {
+	if _, isDeclared := rulesByCommand[t]; isDeclared || clientCommandTypes[c.Kind()] != nil {
 		panic("command " + c.Kind() + " is declared twice")
 	}
 
 	rulesByCommand[t] = rules
 	if rules.decide != nil {
-		clientCommandByKind[c.Kind()] = t
+		clientCommandTypes.Declare(c)
 	}
 	return struct{}{}
 }

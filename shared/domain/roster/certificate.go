@@ -51,7 +51,7 @@ type CertificateSet Certificate
 // Kind implements Event.
 func (CertificateSet) Kind() string { return "certificate.set" }
 
-var _ = declareEvents(CertificateSet{})
+var _ = eventTypes.Declare(CertificateSet{})
 
 // IsHeldBy reports whether the binding is in force for a person or a unit. The other argument must be empty.
 func (c Certificate) IsHeldBy(person PersonID, unit org.UnitID) bool {

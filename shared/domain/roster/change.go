@@ -99,7 +99,7 @@ func (PersonSet) Kind() string { return "person.set" }
 // Kind implements Event.
 func (PersonRemoved) Kind() string { return "person.removed" }
 
-var _ = declareEvents(RoomNamed{}, PersonSet{}, PersonRemoved{})
+var _ = eventTypes.Declare(RoomNamed{}, PersonSet{}, PersonRemoved{})
 
 // Decide returns the events that a command produces, or a *Refusal. It returns no events if the roster is already in
 // the state that the command asks for.

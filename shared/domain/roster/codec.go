@@ -2,70 +2,24 @@ package roster
 
 import (
 	"encoding/json"
-	"fmt"
 	"maps"
-	"reflect"
+
+	"phonghop/shared/domain/envelope"
 )
 
-type envelope struct {
-	Kind string          `json:"kind"`
-	V    int             `json:"v"`
-	Data json.RawMessage `json:"data,omitempty"`
-}
-
-// UnknownEvent is an event of a kind that this version does not know. Apply skips it.
-type UnknownEvent struct{ envelope }
-
-// Kind implements Event.
-func (u UnknownEvent) Kind() string { return u.envelope.Kind }
+// UnknownEvent is an event that a newer program has written. Apply skips it.
+type UnknownEvent struct{ envelope.Unknown }
 
 func (UnknownEvent) apply(s State) State { return s }
 
-// eventTypeByKind is filled while the package is initialised, and never changes afterwards.
-var eventTypeByKind = map[string]reflect.Type{}
+var eventTypes = envelope.Types[Event]{}
 
-// declareEvents makes events known to DecodeEvent. Call it beside them, as `var _ = declareEvents(…)`. It panics if a kind is
-// declared twice.
-func declareEvents(events ...Event) struct{} { //nolint:unparam // the result lets a package-level declaration call it
-	for _, e := range events {
-		if eventTypeByKind[e.Kind()] != nil {
-			panic("event " + e.Kind() + " is declared twice")
-		}
-		eventTypeByKind[e.Kind()] = reflect.TypeOf(e)
-	}
-	return struct{}{}
-}
-
-// EncodeEvent encodes an event as {"kind":…,"v":1,"data":{…}}.
-func EncodeEvent(e Event) ([]byte, error) {
-	if u, ok := e.(UnknownEvent); ok {
-		return json.Marshal(u.envelope)
-	}
-	data, err := json.Marshal(e)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", e.Kind(), err)
-	}
-	return json.Marshal(envelope{Kind: e.Kind(), V: 1, Data: data})
-}
+// EncodeEvent encodes an event.
+func EncodeEvent(e Event) ([]byte, error) { return envelope.EncodeEvent(e) }
 
 // DecodeEvent decodes an event. An unknown kind yields an UnknownEvent, not an error.
-func DecodeEvent(b []byte) (Event, error) {
-	var e envelope
-	if err := json.Unmarshal(b, &e); err != nil {
-		return nil, fmt.Errorf("event: %w", err)
-	}
-
-	t, ok := eventTypeByKind[e.Kind]
-	if !ok || e.V != 1 {
-		return UnknownEvent{e}, nil
-	}
-
-	out := reflect.New(t)
-	if err := json.Unmarshal(e.Data, out.Interface()); err != nil {
-		return nil, fmt.Errorf("%s: %w", e.Kind, err)
-	}
-
-	return out.Elem().Interface().(Event), nil
+func DecodeEvent(data []byte) (Event, error) {
+	return eventTypes.DecodeEvent(data, func(u envelope.Unknown) Event { return UnknownEvent{u} })
 }
 
 // Snapshot encodes the state.

@@ -50,7 +50,7 @@ func (DaysOffSet) Kind() string { return "days_off.set" }
 // Kind implements Event.
 func (DaysOffRemoved) Kind() string { return "days_off.removed" }
 
-var _ = declareEvents(DaysOffSet{}, DaysOffRemoved{})
+var _ = eventTypes.Declare(DaysOffSet{}, DaysOffRemoved{})
 
 func (c SetDaysOff) decide(s State, _ Actor) ([]Event, error) {
 	if c.Year < minHolidayYear || c.Year > maxHolidayYear {

@@ -26,7 +26,7 @@ type EmblemSet struct {
 // Kind implements Event.
 func (EmblemSet) Kind() string { return "emblem.set" }
 
-var _ = declareEvents(EmblemSet{})
+var _ = eventTypes.Declare(EmblemSet{})
 
 func (c SetEmblem) decide(s State, _ Actor) ([]Event, error) {
 	switch {

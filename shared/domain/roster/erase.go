@@ -19,7 +19,7 @@ type FileErased struct {
 // Kind implements Event.
 func (FileErased) Kind() string { return "file.erased" }
 
-var _ = declareEvents(FileErased{})
+var _ = eventTypes.Declare(FileErased{})
 
 // EraseFile is the command to record an erasure. Only the server sends it, after it has checked the sender's rights.
 type EraseFile FileErased
@@ -57,7 +57,7 @@ type FileRestored struct {
 // Kind implements Event.
 func (FileRestored) Kind() string { return "file.restored" }
 
-var _ = declareEvents(FileRestored{})
+var _ = eventTypes.Declare(FileRestored{})
 
 // RestoreFile is the command to record a FileRestored. Only the server sends it.
 type RestoreFile FileRestored

@@ -75,7 +75,7 @@ func (GroupSet) Kind() string { return "group.set" }
 // Kind implements Event.
 func (GroupRemoved) Kind() string { return "group.removed" }
 
-var _ = declareEvents(GroupSet{}, GroupRemoved{})
+var _ = eventTypes.Declare(GroupSet{}, GroupRemoved{})
 
 func (c SetGroup) decide(s State, _ Actor) (events []Event, err error) {
 	g := c.Group

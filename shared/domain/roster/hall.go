@@ -42,7 +42,7 @@ type HallSet Hall
 // Kind implements Event.
 func (HallSet) Kind() string { return "hall.set" }
 
-var _ = declareEvents(HallSet{})
+var _ = eventTypes.Declare(HallSet{})
 
 // HallNamed returns the hall with a name, or the zero Hall.
 func (s State) HallNamed(name string) Hall {

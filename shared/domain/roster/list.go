@@ -49,7 +49,7 @@ type ListSet struct {
 // Kind implements Event.
 func (ListSet) Kind() string { return "list.set" }
 
-var _ = declareEvents(ListSet{})
+var _ = eventTypes.Declare(ListSet{})
 
 func (c SetList) decide(s State, _ Actor) ([]Event, error) {
 	if !slices.Contains(ListNames(), c.List) {

@@ -46,7 +46,7 @@ func (OrgChanged) Kind() string { return "org.changed" }
 // Kind implements Event.
 func (PersonLocked) Kind() string { return "person.locked" }
 
-var _ = declareEvents(OrgChanged{}, PersonLocked{})
+var _ = eventTypes.Declare(OrgChanged{}, PersonLocked{})
 
 // ScopeOf returns the part of the organization that an actor may change.
 func (s State) ScopeOf(a Actor) org.Scope {

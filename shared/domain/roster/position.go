@@ -20,7 +20,7 @@ type DayBegun struct {
 // Kind implements Event.
 func (DayBegun) Kind() string { return "day.begun" }
 
-var _ = declareEvents(DayBegun{})
+var _ = eventTypes.Declare(DayBegun{})
 
 func (BeginDay) decide(s State, a Actor) ([]Event, error) { return s.advanceDay(a.Today, nil), nil }
 

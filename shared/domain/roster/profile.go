@@ -19,7 +19,7 @@ type ProfileSet SetProfile
 // Kind implements Event.
 func (ProfileSet) Kind() string { return "profile.set" }
 
-var _ = declareEvents(ProfileSet{})
+var _ = eventTypes.Declare(ProfileSet{})
 
 func (c SetProfile) decide(s State, _ Actor) ([]Event, error) {
 	switch {

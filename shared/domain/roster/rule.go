@@ -93,7 +93,7 @@ func (RuleSet) Kind() string { return "rule.set" }
 // Kind implements Event.
 func (RuleRemoved) Kind() string { return "rule.removed" }
 
-var _ = declareEvents(RuleSet{}, RuleRemoved{})
+var _ = eventTypes.Declare(RuleSet{}, RuleRemoved{})
 
 // SortedVotingRules returns the committee's rules ordered by name, then ID.
 func (s State) SortedVotingRules() []Rule {

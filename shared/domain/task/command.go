@@ -1,8 +1,6 @@
 package task
 
-import (
-	"reflect"
-)
+import "phonghop/shared/domain/envelope"
 
 // Command is a request to change a task. Kind has the form "task.verb". Each type needs a call of declare.
 //
@@ -31,8 +29,8 @@ const (
 
 // declare fills these tables while the package is initialised. They never change afterwards.
 var (
-	sendersByKind     = map[string]senders{}
-	commandTypeByKind = map[string]reflect.Type{} // without the commands of the server
+	sendersByKind = map[string]senders{}
+	commandTypes  = envelope.Types[Command]{} // without the commands of the server
 )
 
 // declare makes a command and its new events known to Decide and to the codec. Call it beside them, as `var _ = declare(…)`. It
@@ -44,10 +42,10 @@ func declare(c Command, by senders, events ...Body) struct{} { //nolint:unparam 
 
 	sendersByKind[c.Kind()] = by
 	if by != byServer {
-		commandTypeByKind[c.Kind()] = reflect.TypeOf(c)
+		commandTypes.Declare(c)
 	}
 
-	return declareEvents(events...)
+	return eventTypes.Declare(events...)
 }
 
 // Ref identifies the task that a command or event applies to.

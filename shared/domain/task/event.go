@@ -1,8 +1,9 @@
 package task
 
 import (
-	"reflect"
 	"time"
+
+	"phonghop/shared/domain/envelope"
 )
 
 // Event is one entry in a task's event log. Its kind and version never change.
@@ -26,19 +27,8 @@ type change interface {
 	apply(t Task, step *HistoryStep) Task
 }
 
-// eventTypeByKind maps each event kind (version 1) to its type. Kinds are stored, and must never change.
-var eventTypeByKind = map[string]reflect.Type{}
-
-// declareEvents makes events known to the codec while the package is initialised. It panics if a kind is declared twice.
-func declareEvents(events ...Body) struct{} {
-	for _, b := range events {
-		if eventTypeByKind[b.Kind()] != nil {
-			panic("event " + b.Kind() + " is declared twice")
-		}
-		eventTypeByKind[b.Kind()] = reflect.TypeOf(b)
-	}
-	return struct{}{}
-}
+// eventTypes has the events of version 1. Kinds are stored, and must never change.
+var eventTypes = envelope.Types[Body]{}
 
 // The following events add a task to one person's task list or remove the task from that list. They are not part of the
 // task's history.
@@ -56,4 +46,4 @@ type (
 func (Shown) Kind() string  { return "task.shown" }
 func (Hidden) Kind() string { return "task.hidden" }
 
-var _ = declareEvents(Shown{}, Hidden{})
+var _ = eventTypes.Declare(Shown{}, Hidden{})

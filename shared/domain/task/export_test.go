@@ -4,7 +4,7 @@ import "reflect"
 
 // SampleEventBody returns an empty event of the kind, or nil for an unknown kind.
 func SampleEventBody(kind string) Body {
-	t, ok := eventTypeByKind[kind]
+	t, ok := eventTypes[kind]
 	if !ok {
 		return nil
 	}
