@@ -82,9 +82,6 @@ func (ra *RosterActor) publishState(s roster.State) {
 	}
 }
 
-// Projectors returns the room's projector accounts. The caller must not modify the slice.
-func (ra *RosterActor) Projectors() []roster.PersonID { return ra.accounts.Load().projectors }
-
 func (ra *RosterActor) accountLists() accountLists { return *ra.accounts.Load() }
 
 // State returns the committed roster. The caller must not modify its maps.

@@ -44,7 +44,6 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 
 	for _, i := range out.Items {
 		out.DocumentCount += len(i.Documents)
-		out.PlannedMinutes += int(i.PlannedTime / time.Minute)
 	}
 
 	if !s.Starts.IsZero() {

@@ -57,7 +57,6 @@ type MeetingEditorView struct {
 	// MemberCount, DelegateCount and GuestCount count the invitees.
 	MemberCount, DelegateCount, GuestCount int
 	DocumentCount                          int
-	PlannedMinutes                         int
 	// DocumentDeadline is the day by which documents are due, or zero if the meeting has no start time.
 	// WorkingDaysFromDeadlineToMeeting is the number of working days from that day to the meeting.
 	DocumentDeadline                 time.Time

@@ -130,17 +130,16 @@ type ProjectorView struct {
 	JoinURL             string // the address to type
 	QRCodeLink          string // content of the QR code
 	// Meeting is the meeting's ID, or "" if there is none to show.
-	Meeting             string
-	Title               string
-	Phase               meeting.Phase
-	PhaseTranslationKey string
-	Item                agenda.ItemRow // zero if no item is running
-	Position            agenda.Position
-	Document            agenda.DocumentRow
-	DocumentHash        string
-	Page                int
-	PageCount           int
-	Viewport            *session.Viewport
+	Meeting      string
+	Title        string
+	Phase        meeting.Phase
+	Item         agenda.ItemRow // zero if no item is running
+	Position     agenda.Position
+	Document     agenda.DocumentRow
+	DocumentHash string
+	Page         int
+	PageCount    int
+	Viewport     *session.Viewport
 	// PresenterName is the name of the person who is presenting. PresenterIsReporter means that the agenda also lists
 	// this person as the item's reporter.
 	PresenterName       string

@@ -29,7 +29,6 @@ func (svc *Service) Projector() ProjectorView {
 			out.Meeting = m.ID
 			out.Title = m.Title
 			out.Phase = p
-			out.PhaseTranslationKey = agenda.MessageKeyByPhase[p]
 			out.Starts = m.Starts
 			out.Place = m.Place
 		}
@@ -116,7 +115,6 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	out.Meeting = meetingID
 	out.Title = s.Title
 	out.Phase = s.Phase
-	out.PhaseTranslationKey = agenda.MessageKeyByPhase[s.Phase]
 	out.Starts = s.Starts
 	out.Place = s.Place
 	out.BreakEndsAt = s.ResumesAt

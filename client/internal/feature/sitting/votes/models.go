@@ -173,20 +173,19 @@ type VoterRow struct {
 // VoteRow describes one vote for the users who prepare or run votes, such as the chair and the secretaries.
 type VoteRow struct {
 	agenda.VoteRef
-	ItemNumber       string
-	ItemTitle        string
-	Question         string
-	Method           poll.Method
-	Mode             poll.Mode
-	State            meeting.VoteState
-	CloseCause       meeting.CloseCause
-	Threshold        poll.Phrase
-	Seats            poll.Phrase // empty unless the vote is an election
-	Choices          []Choice
-	HasDeadline      bool
-	ClosesAt         time.Time // on the device's clock
-	TimeLimitSeconds int       // planned time limit
-	Electors         []VoterRow
+	ItemNumber  string
+	ItemTitle   string
+	Question    string
+	Method      poll.Method
+	Mode        poll.Mode
+	State       meeting.VoteState
+	CloseCause  meeting.CloseCause
+	Threshold   poll.Phrase
+	Seats       poll.Phrase // empty unless the vote is an election
+	Choices     []Choice
+	HasDeadline bool
+	ClosesAt    time.Time // on the device's clock
+	Electors    []VoterRow
 	// Order counts the item's votes in the order of their opening, from 1. It is 0 until the vote opens.
 	Order int
 	// StandIns lists the people who attend instead of someone else. They cannot vote.

@@ -19,7 +19,7 @@ func TestNothingIsMeasuredWithoutAWidth(t *testing.T) {
 		rows[i] = Row{ID: fmt.Sprint(i), Card: widget.CardData{Title: strings.Repeat("Tờ trình ", 50)}}
 	}
 
-	list := NewList(pane.NewLifecycle(), nil)
+	list := NewList(pane.NewLifecycle())
 	list.SetRows(rows, true, false)
 	list.MinSize()
 	if measured, _ := list.RowCounts(); measured != 0 {
