@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/domain/envelope"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
@@ -20,6 +19,7 @@ import (
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/envelope"
 	"phonghop/shared/protocol"
 	"phonghop/test/spec"
 )

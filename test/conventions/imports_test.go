@@ -35,7 +35,7 @@ type importRule struct {
 
 // pureFolders have no clock, randomness or I/O.
 var pureFolders = []string{
-	"shared/domain", "shared/protocol", "shared/text", "shared/pagetext", "shared/datefmt", "client/replica",
+	"shared/domain", "shared/protocol", "shared/text", "shared/pagetext", "shared/datefmt", "shared/envelope", "client/replica",
 	featureFolder + "/reader/reflow",
 }
 

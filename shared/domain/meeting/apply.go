@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"slices"
 
-	"phonghop/shared/domain/envelope"
+	"phonghop/shared/envelope"
 )
 
 // Apply returns the state after one event. It is deterministic and never fails: an event of an unknown kind, or one

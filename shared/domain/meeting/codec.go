@@ -3,7 +3,7 @@ package meeting
 import (
 	"encoding/json"
 
-	"phonghop/shared/domain/envelope"
+	"phonghop/shared/envelope"
 )
 
 // UnknownBody is an event that a newer program has written. Apply skips it.

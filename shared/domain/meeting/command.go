@@ -3,8 +3,8 @@ package meeting
 import (
 	"reflect"
 
-	"phonghop/shared/domain/envelope"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/envelope"
 )
 
 // Command is a request to change a meeting. Kind has the form "noun.verb", in the imperative.

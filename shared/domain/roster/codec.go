@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 
-	"phonghop/shared/domain/envelope"
+	"phonghop/shared/envelope"
 )
 
 // UnknownEvent is an event that a newer program has written. Apply skips it.

@@ -1,8 +1,8 @@
 package task
 
 import (
-	"phonghop/shared/domain/envelope"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/envelope"
 )
 
 // UnknownBody is an event that a newer program has written. Apply skips it.

@@ -1,6 +1,6 @@
 package task
 
-import "phonghop/shared/domain/envelope"
+import "phonghop/shared/envelope"
 
 // Command is a request to change a task. Kind has the form "task.verb". Each type needs a call of declare.
 //

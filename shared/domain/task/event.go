@@ -3,7 +3,7 @@ package task
 import (
 	"time"
 
-	"phonghop/shared/domain/envelope"
+	"phonghop/shared/envelope"
 )
 
 // Event is one entry in a task's event log. Its kind and version never change.
