@@ -161,7 +161,7 @@ func (r *Replica) applyNoteEvents(sub *meetingSubscription, events []protocol.Ev
 
 	sub.notes.confirmedNotes = s
 	for _, ev := range events {
-		r.markCommandApplied(ev)
+		r.markCommandApplied(meeting.Stream{}, ev)
 	}
 
 	return nil

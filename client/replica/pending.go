@@ -20,9 +20,12 @@ type pendingCommand struct {
 	command     meeting.Command // nil if this version does not know the kind
 	body        json.RawMessage
 	submittedAt time.Time // estimated server time at submission
-	// hasConfirmedEvent is true once the server has sent one of the command's events. The replica then stops applying
-	// the command optimistically.
+	// hasConfirmedEvent is true once the server has sent one of the command's events. The replica then no longer decides
+	// the command.
 	hasConfirmedEvent bool
+	// awaitedEvents are the predicted events of a meeting that have not arrived. A command's events may arrive in several messages,
+	// and a part of its effect would otherwise vanish between them.
+	awaitedEvents []meeting.Event
 	// acked is true once the server has executed the command. The command stays pending until the replica has received
 	// all its events.
 	acked                 bool
@@ -240,14 +243,19 @@ func (r *Replica) handleRefused(m protocol.Message, effects *Effects) {
 }
 
 // markCommandApplied checks whether one of the user's pending commands caused the server event ev. If so, it marks that
-// command as having a confirmed event.
-func (r *Replica) markCommandApplied(ev protocol.Event) {
+// command as having a confirmed event. stream is zero unless the event belongs to the state of a meeting.
+func (r *Replica) markCommandApplied(stream meeting.Stream, ev protocol.Event) {
 	if ev.Command == "" || ev.By != string(r.options.Person) {
 		return
 	}
 	for _, p := range r.pendingCommands {
-		if p.id == ev.Command {
-			p.hasConfirmedEvent = true
+		if p.id != ev.Command {
+			continue
+		}
+
+		p.hasConfirmedEvent = true
+		if i := slices.IndexFunc(p.awaitedEvents, func(e meeting.Event) bool { return e.Stream == stream }); i >= 0 {
+			p.awaitedEvents = slices.Delete(p.awaitedEvents, i, i+1)
 		}
 	}
 }
@@ -340,7 +348,11 @@ func (r *Replica) recomputePrediction(sub *meetingSubscription, effects *Effects
 	sub.notes.predictedNotes = sub.notes.confirmedNotes
 
 	for _, p := range r.pendingCommands {
-		if p.meetingID == sub.id && !p.hasConfirmedEvent {
+		switch {
+		case p.meetingID != sub.id:
+		case p.hasConfirmedEvent:
+			r.predictEvents(sub, p.awaitedEvents)
+		default:
 			r.predictCommand(sub, p)
 		}
 	}
@@ -359,16 +371,17 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 		return
 	}
 
-	events, err := meeting.Decide(
+	p.awaitedEvents, _ = meeting.Decide( // a refusal has no events
 		sub.predictedState,
 		r.actor(),
 		r.withRosterNames(sub.predictedState, p.command, p.submittedAt),
 		p.submittedAt,
 	)
-	if err != nil {
-		return
-	}
+	r.predictEvents(sub, p.awaitedEvents)
+}
 
+// predictEvents applies those events to the predicted state that the user may see before the server confirms them.
+func (r *Replica) predictEvents(sub *meetingSubscription, events []meeting.Event) {
 	for _, ev := range events {
 		if !isPredictable(ev.Body) {
 			continue

@@ -155,6 +155,12 @@ func (r *Replica) applyStreamMessage(
 ) (bool, error) {
 	if len(m.Snapshot) > 0 {
 		effects.ReplacedStreams = append(effects.ReplacedStreams, m.Stream)
+		for _, p := range r.pendingCommands {
+			p.awaitedEvents = slices.DeleteFunc(p.awaitedEvents, func(e meeting.Event) bool { // the snapshot may include them
+				return p.meetingID == name.Meeting && e.Stream == name.Stream
+			})
+		}
+
 		if name.Kind == protocol.StreamTasks && streamSub.isRolledBack(m) {
 			return true, r.applyTasksRollback(m, effects)
 		}
@@ -248,7 +254,7 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 
 	sub.confirmedState = s
 	for _, ev := range events {
-		r.markCommandApplied(ev)
+		r.markCommandApplied(name.Stream, ev)
 	}
 
 	return nil

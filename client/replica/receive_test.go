@@ -465,3 +465,45 @@ func TestLargestMeetingLeavesStreamsForTheItemOnScreen(t *testing.T) { // [S7]
 		t.Error("no stream is left for annotations")
 	}
 }
+
+func TestEffectOfACommandStaysWholeWhileItsEventsArrive(t *testing.T) { // [C9]
+	details := meeting.ItemDetails{Title: "Hai", Reporter: "member"}
+	events := []struct {
+		stream string
+		seq    uint64
+		body   meeting.Body
+	}{
+		{"meeting/m1", 6, meeting.ItemChanged{ID: "i1", Type: meeting.ItemReport, Minutes: 20}},
+		{"item/m1/i1", 4, meeting.ItemDetailsSet{Details: details}},
+		{"meeting/m1", 7, meeting.AudienceSet{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"desk", "member"}}},
+	}
+
+	state := newRunningMeetingState()
+	state.People["desk"] = meeting.Participant{Person: "desk", Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}}
+	state.Items["i1"] = meeting.AgendaItem{ID: "i1", State: meeting.Running, Restricted: true, Audience: []meeting.PersonID{"desk"}}
+
+	for _, order := range [][]int{{0, 1, 2}, {0, 2, 1}, {1, 0, 2}} {
+		c := newClient(t, "desk")
+		c.OpenMeeting("m1")
+		c.HandleConnected(noon)
+		c.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "desk", Room: "room-1"})
+		c.receive(snapshotMessage("meeting/m1", "e", 5, state))
+		c.receive(snapshotMessage("item/m1/i1", "e", 3, newRunningItemContent()))
+
+		change := meeting.ChangeItem{ID: "i1", Type: meeting.ItemReport, Details: details, Minutes: 20}
+		if _, err := c.Submit(noon, "k1", "meeting/m1", change); err != nil {
+			t.Fatal(err)
+		}
+
+		for _, n := range order {
+			e := events[n]
+			body, _ := meeting.EncodeBody(e.body)
+			c.receive(protocol.Message{Type: protocol.TypeEvent, Stream: e.stream, Seq: e.seq, Command: "k1", By: "desk", Body: body})
+
+			s, _ := c.Meeting("m1")
+			if item := s.Items["i1"]; item.Minutes != 20 || s.ItemDetails("i1") != details || len(item.Audience) != 2 {
+				t.Errorf("order %v, after event %d: %+v, %+v", order, n, item, s.ItemDetails("i1"))
+			}
+		}
+	}
+}

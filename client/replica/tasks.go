@@ -180,7 +180,7 @@ func (r *Replica) applyTaskEvents(name protocol.StreamName, events []protocol.Ev
 
 	r.tasks.confirmedTasks = task.Apply(r.tasks.confirmedTasks, all...)
 	for _, ev := range events {
-		r.markCommandApplied(ev)
+		r.markCommandApplied(meeting.Stream{}, ev)
 	}
 
 	return nil
