@@ -144,7 +144,7 @@ func (s *contextReader) Read(p []byte) (int, error) {
 }
 
 func wrapIOError(op string, err error) error {
-	if isDiskFull(err) {
+	if IsDiskFull(err) {
 		return fmt.Errorf("%w: %w", ErrNoSpace, err)
 	}
 	return fmt.Errorf("%s: %w", op, err)

@@ -5,8 +5,8 @@ import (
 	"syscall"
 )
 
-// isDiskFull reports whether err means that the disk is full or a quota is exceeded.
-func isDiskFull(err error) bool {
+// IsDiskFull reports whether err means that the disk is full or a quota is exceeded.
+func IsDiskFull(err error) bool {
 	const (
 		handleDiskFull = syscall.Errno(39)
 		diskFull       = syscall.Errno(112)

@@ -17,13 +17,9 @@ const (
 // HasFreeSpace reports whether the disk of dir has more free space than is reserved for the event log. It returns true
 // if the free space is unknown.
 func HasFreeSpace(dir string) bool {
-	free, total, ok := diskSpace(dir)
+	free, total, ok := DiskSpace(dir)
 	return !ok || free > min(reservedDiskBytes, total/smallDiskReserveDivisor)
 }
-
-// DiskSpace returns the bytes available to this user on a directory's disk, and the disk's size. ok is false if they
-// are unknown.
-func DiskSpace(dir string) (free, total uint64, ok bool) { return diskSpace(dir) }
 
 // NewFreeSpaceCheckingWriter returns a writer that discards its input. The writer fails with ErrNoSpace when the free
 // space on the disk of dir falls to the amount reserved for the event log. Use it in an io.MultiWriter to stop a copy
@@ -31,9 +27,6 @@ func DiskSpace(dir string) (free, total uint64, ok bool) { return diskSpace(dir)
 func NewFreeSpaceCheckingWriter(dir string) io.Writer {
 	return &freeSpaceCheckingWriter{hasFreeSpace: func() bool { return HasFreeSpace(dir) }}
 }
-
-// IsDiskFull reports whether err means that the disk is full or a quota is exceeded.
-func IsDiskFull(err error) bool { return isDiskFull(err) }
 
 // freeSpaceCheckingWriter checks free disk space on the first write and then periodically.
 type freeSpaceCheckingWriter struct {

@@ -2,5 +2,5 @@
 
 package blob
 
-// diskSpace is not supported on this platform.
-func diskSpace(string) (free, total uint64, ok bool) { return 0, 0, false }
+// DiskSpace is not supported on this platform.
+func DiskSpace(string) (free, total uint64, ok bool) { return 0, 0, false }

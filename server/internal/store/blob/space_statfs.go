@@ -4,8 +4,8 @@ package blob
 
 import "syscall"
 
-// diskSpace returns the bytes available to this user and the size of the disk.
-func diskSpace(dir string) (free, total uint64, ok bool) {
+// DiskSpace returns the bytes available to this user on a directory's disk, and the disk's size. ok is false if they are unknown.
+func DiskSpace(dir string) (free, total uint64, ok bool) {
 	var s syscall.Statfs_t
 	if err := syscall.Statfs(dir, &s); err != nil {
 		return 0, 0, false

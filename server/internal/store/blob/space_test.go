@@ -41,7 +41,7 @@ func TestDiskReserveIsPreserved(t *testing.T) {
 }
 
 func TestDiskSpace(t *testing.T) {
-	if free, total, ok := diskSpace(t.TempDir()); ok && (total == 0 || free > total) {
+	if free, total, ok := DiskSpace(t.TempDir()); ok && (total == 0 || free > total) {
 		t.Errorf("%d of %d bytes are free", free, total)
 	}
 	if !HasFreeSpace("/no/such/folder") {

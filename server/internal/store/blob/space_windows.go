@@ -2,8 +2,8 @@ package blob
 
 import "golang.org/x/sys/windows"
 
-// diskSpace returns the bytes available to this user and the size of the disk.
-func diskSpace(dir string) (free, total uint64, ok bool) {
+// DiskSpace returns the bytes available to this user on a directory's disk, and the disk's size. ok is false if they are unknown.
+func DiskSpace(dir string) (free, total uint64, ok bool) {
 	name, err := windows.UTF16PtrFromString(dir)
 	if err != nil {
 		return 0, 0, false

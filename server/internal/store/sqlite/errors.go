@@ -8,6 +8,7 @@ import (
 	sqlite3 "modernc.org/sqlite/lib"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/store/blob"
 )
 
 // Errors that Open wraps.
@@ -41,7 +42,7 @@ func wrapDiskFull(err error) error {
 	if err == nil || errors.Is(err, engine.ErrStorageFull) {
 		return err
 	}
-	if isWriteFailure(resultCode(err)) || isDiskFull(err) {
+	if isWriteFailure(resultCode(err)) || blob.IsDiskFull(err) {
 		return fmt.Errorf("%w: %w", engine.ErrStorageFull, err)
 	}
 	return err
