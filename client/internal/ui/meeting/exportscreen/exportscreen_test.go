@@ -330,6 +330,7 @@ func TestArchiveLayouts(t *testing.T) {
 }
 
 func TestLayoutsOfAnArchiveWithWarnings(t *testing.T) {
+	uitest.RequireDesktop(t) // it saves the file
 	apptest.Run(t, func(r *apptest.Room) {
 		closeMeeting(r)
 		r.Intercept(protocol.GetExportStatus, func(w http.ResponseWriter, request *http.Request) {
