@@ -23,6 +23,7 @@ import (
 	"phonghop/server/internal/store/blob/s3"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
+	"phonghop/server/internal/web/webclient"
 	"phonghop/shared/discovery"
 )
 
@@ -140,6 +141,16 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	if opt.Syslog, err = c.syslogConfig(); err != nil {
 		return err
 	}
+
+	switch client, err := webclient.Open(); {
+	case errors.Is(err, webclient.ErrClientNotBuilt):
+		log.Warn("the browser client is not built in; only native apps can join", "err", err)
+	case err != nil:
+		return err
+	default:
+		opt.WebClient = client
+	}
+
 	if c.ClusterAddr != "" {
 		return c.serveCluster(ctx, opt, out)
 	}

@@ -37,7 +37,6 @@ import (
 	"phonghop/server/internal/web"
 	"phonghop/server/internal/web/api"
 	"phonghop/server/internal/web/pages"
-	"phonghop/server/internal/web/webclient"
 	"phonghop/shared/discovery"
 	"phonghop/shared/keypin"
 	"phonghop/shared/protocol"
@@ -61,6 +60,7 @@ type Options struct {
 	ReminderWebhook   *reminder.Webhook // webhook for reminders; may be nil
 	Syslog            *syslog.Config    // receives the audit log; may be nil
 	Backups           *backup.Scheduler // started by the caller after New; nil disables scheduled backups
+	WebClient         pages.WebClient   // the browser client; may be nil
 	ProgramVersion    string            // the server's name and version
 	Log               *slog.Logger
 
@@ -147,11 +147,6 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		return nil, err
 	}
 
-	client, err := loadBrowserClient(options.Log)
-	if err != nil {
-		return nil, err
-	}
-
 	handler := web.Config{
 		Registry:          dataDir.Registry,
 		Accounts:          dataDir.Accounts,
@@ -177,7 +172,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		FingerprintCode:   s.tlsIdentity.ShortFingerprint(),
 		CACertPEM:         s.tlsIdentity.CertificatePEM(),
 		AdvertisedAddress: s.advertisedAddress,
-		WebClient:         client,
+		WebClient:         options.WebClient,
 		PlainHTTPEnabled:  options.PlainHTTPAddr != "",
 		Log:               options.Log,
 		Metrics:           reg,
@@ -257,21 +252,6 @@ func (s *Server) openListeners(ctx context.Context) (err error) {
 	}
 
 	return nil
-}
-
-// loadBrowserClient returns the browser client, or nil if it was not built in.
-func loadBrowserClient(log *slog.Logger) (pages.WebClient, error) {
-	c, err := webclient.Open()
-	if errors.Is(err, webclient.ErrClientNotBuilt) {
-		log.Warn("the browser client is not built in; only native apps can join", "err", err)
-		return nil, nil
-	}
-
-	if err != nil {
-		return nil, err
-	}
-
-	return c, nil
 }
 
 func (s *Server) loadTLSIdentity() (err error) {
