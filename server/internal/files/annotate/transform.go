@@ -1,10 +1,8 @@
 package annotate
 
 import (
-	"encoding/hex"
 	"fmt"
 	"strconv"
-	"unicode/utf16"
 
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/model"
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
@@ -152,11 +150,7 @@ func pdfNumber(x float64) types.Float {
 
 // pdfString encodes s as UTF-16 with a byte order mark.
 func pdfString(s string) types.HexLiteral {
-	out := []byte{0xfe, 0xff}
-	for _, u := range utf16.Encode([]rune(s)) {
-		out = append(out, byte(u>>8), byte(u))
-	}
-	return types.HexLiteral(hex.EncodeToString(out))
+	return types.NewHexLiteral([]byte(types.EncodeUTF16String(s)))
 }
 
 func formatRGB(c ink.RGB) string {

@@ -3,13 +3,11 @@ package pades
 import (
 	"bytes"
 	"context"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"time"
-	"unicode/utf16"
 
 	"github.com/pdfcpu/pdfcpu/pkg/api"
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/model"
@@ -264,9 +262,5 @@ func (u *update) appendTo(file []byte) ([]byte, error) {
 
 // textString encodes s as UTF-16 with a byte order mark.
 func textString(s string) types.HexLiteral {
-	out := []byte{0xfe, 0xff}
-	for _, u := range utf16.Encode([]rune(s)) {
-		out = append(out, byte(u>>8), byte(u)) //nolint:gosec // the two bytes of u
-	}
-	return types.HexLiteral(hex.EncodeToString(out))
+	return types.NewHexLiteral([]byte(types.EncodeUTF16String(s)))
 }
