@@ -98,10 +98,6 @@ linters:
       # production code must not.
       - path: _test\.go
         linters: [gocyclo, gosec, noctx, unparam, errcheck, durationcheck]
-      # A test binary starts itself, with the arguments of the go command.
-      - path: uitest/shard\.go
-        linters: [gosec, noctx]
-        text: G204|G702|G703|exec\.Command
       # Endpoints are paths, even if their names mention a key or a secret.
       - path: shared/protocol/
         linters: [gosec]

@@ -2,6 +2,7 @@ package uitest
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -40,7 +41,7 @@ func RunSharded(m *testing.M) {
 }
 
 func runShards() error {
-	list, err := exec.Command(os.Args[0], "-test.list=^(Test|Fuzz|Example)").Output()
+	list, err := testBinary("-test.list=^(Test|Fuzz|Example)").Output()
 	if err != nil {
 		return fmt.Errorf("list the tests: %w", err)
 	}
@@ -77,11 +78,15 @@ func runShards() error {
 // runShard runs the named tests in a child process. If they fail, the error contains their output.
 func runShard(names []string, testLog string) error {
 	args := append(slices.Clone(os.Args[1:]), "-test.run=^("+strings.Join(names, "|")+")$", "-test.testlogfile="+testLog)
-	output, err := exec.Command(os.Args[0], args...).CombinedOutput()
+	output, err := testBinary(args...).CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("%s%w", output, err)
 	}
 	return nil
+}
+
+func testBinary(args ...string) *exec.Cmd {
+	return exec.CommandContext(context.Background(), os.Args[0], args...) //nolint:gosec // this program, with the go command's arguments
 }
 
 // mergeTestLogs tells the go command which files and environment variables the shards have read. It would otherwise not cache the
@@ -102,5 +107,5 @@ func mergeTestLogs(paths []string) error {
 		merged = append(merged, bytes.TrimPrefix(log, header)...)
 	}
 
-	return os.WriteFile(target, merged, 0o600)
+	return os.WriteFile(target, merged, 0o600) //nolint:gosec // the go command has chosen the path
 }
