@@ -10,4 +10,16 @@ modules=$("$(dirname "$0")/patch-modules.sh")
 GOFLAGS="$(${GO:-go} env GOFLAGS) -trimpath -gcflags=all=-dwarf=false"
 # The compiler and the linker spend a quarter of their time on garbage collection at the default of 100.
 export GOFLAGS GOWORK="$modules/go.work" GOGC="${GOGC:-400}"
+
+# An edit to one screen compiles all the screens that contain it, one after the other. Without optimisation that takes a third less
+# time, and the tests take no longer, because they spend theirs in the widgets, Fyne and the server.
+ui=phonghop/client/internal/ui
+case "$*" in
+test*\ -bench*) ;;
+test\ *)
+	shift
+	set -- test "-gcflags=$ui/...=-dwarf=false -N -l" "-gcflags=$ui/kit/...=-dwarf=false" "-gcflags=$ui/uitest=-dwarf=false" "$@"
+	;;
+esac
+
 exec "${GO:-go}" "$@"
