@@ -184,10 +184,10 @@ window-test: build-packages ## end-to-end tests in real windows, with keyboard a
 	@$(DEBIAN) demo typing mobile
 	$(PATCHED) test -count=1 -timeout 20m ./test/window
 
-# CI runs this at the lowest priority, where it may wait longer than the default timeout of a test.
+# CI runs this at the lowest priority, so the test gets the same timeout as the linters in .golangci.yml.
 .PHONY: lint
 lint: build-packages $(GOLANGCI) ### check formatting, import rules and linter findings
-	$(PATCHED) test -vet=off -timeout 0 ./test/conventions
+	$(PATCHED) test -vet=off -timeout 70m ./test/conventions
 	GOFLAGS="$$($(PATCHED) env GOFLAGS)" GOWORK="$$($(PATCHED) env GOWORK)" $(GOLANGCI) run ./...
 
 .PHONY: lint-workflows
