@@ -12,7 +12,7 @@ GOFLAGS="$(${GO:-go} env GOFLAGS) -trimpath -gcflags=all=-dwarf=false"
 export GOFLAGS GOWORK="$modules/go.work" GOGC="${GOGC:-400}"
 
 # An edit to one screen compiles all the screens that contain it, one after the other. Without optimisation that takes a third less
-# time. The tests hardly slow down, because they spend their time in the widgets, Fyne and the server.
+# time. The tests become about a tenth slower; most of their time is spent in the widgets, Fyne and the server.
 ui=phonghop/client/internal/ui
 case "$*" in
 test*\ -bench*) ;;
