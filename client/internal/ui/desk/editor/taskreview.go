@@ -131,9 +131,13 @@ func (r *taskReviewControl) showResultAndRecordUndo(item meeting.ItemID, exists 
 	ed.Meeting.SelectedItemID = item
 	s := meetingedit.UndoStep{Description: i18n.T("desk.did_add", task.TaskReviewItemTitle)}
 	if ed.Meeting.View.Phase == meeting.Draft {
-		before := meeting.ItemID("")
-		if len(ed.Meeting.View.Items) > 0 {
-			before = ed.Meeting.View.Items[0].ID
+		// The new item comes first. The view may or may not have it yet.
+		var before meeting.ItemID
+		for _, other := range ed.Meeting.View.Items {
+			if other.ID != item {
+				before = other.ID
+				break
+			}
 		}
 		s.Undo = func() error { return ed.Meeting.Submit(meeting.RemoveItem{ID: item}) }
 		s.Redo = func() error { return ed.Meeting.Submit(meeting.RestoreItem{ID: item, Before: before}) }

@@ -2,6 +2,9 @@ package editor_test
 
 import (
 	"testing"
+	"testing/synctest"
+
+	"fyne.io/fyne/v2/test"
 
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -51,6 +54,22 @@ func TestTaskReviewIsAddedOnceAndThenUpdated(t *testing.T) {
 		expectAgenda(r, task.TaskReviewItemTitle, report, budget, personnel, digitalPlan)
 		state := r.State()
 		apptest.ExpectEqual(r, "the number of lists", len(state.Contents[state.Agenda[0]].Documents), 1)
+	})
+}
+
+func TestTaskReviewIsRedoneIfTheAgendaShowedItBeforeTheResultArrived(t *testing.T) {
+	runOnDraft(t, func(r *apptest.Room, w *apptest.Window) {
+		offerTaskReview(r)
+		w.Act(func() {
+			test.Tap(w.Button(i18n.N("desk.review", 2)))
+			synctest.Wait() // the item is added, and the result waits for the main goroutine
+			w.Shell.Refresh()
+			w.ExpectText(task.TaskReviewItemTitle)
+		})
+
+		w.Tap(i18n.T("common.undo"))
+		w.Tap(i18n.T("common.redo"))
+		expectAgenda(r, task.TaskReviewItemTitle, report, budget, personnel, digitalPlan)
 	})
 }
 
