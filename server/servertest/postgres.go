@@ -34,6 +34,7 @@ func NewWithPostgreSQL(t testing.TB, url string) *Room {
 		AuditStore: db.AuditLog(),
 		KV:         db.KVStore(),
 		Documents:  db.Documents(),
+		Deliveries: db.Deliveries(),
 		Notes:      db.Notes(),
 		Mail:       db.MailQueue(),
 	})

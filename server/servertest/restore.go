@@ -70,6 +70,7 @@ func (r *Room) RestoreBackup(file string) {
 	p.Accounts = db.Accounts()
 	p.AuditStore = db.AuditLog()
 	p.Documents = db.Documents()
+	p.Deliveries = db.Deliveries()
 	p.Notes = db.Notes()
 	p.Ballots = ballotStore
 	p.Blobs = blobs

@@ -200,6 +200,7 @@ func sqliteStores(db *sqlite.DB) app.Dependencies {
 		AuditStore: db.AuditLog(),
 		KV:         db.KVStore(),
 		Documents:  db.Documents(),
+		Deliveries: db.Deliveries(),
 		Notes:      db.Notes(),
 		Mail:       db.MailQueue(),
 	}
@@ -287,7 +288,7 @@ func (r *Room) Start() {
 	metrics := prometheus.NewRegistry()
 	mailQueue := r.newMailQueue()
 	ctx, cancel := context.WithCancel(context.Background())
-	mailings := distribution.Service{Registry: r.services.Registry, Documents: r.services.Documents, Mail: mailQueue}
+	mailings := distribution.Service{Registry: r.services.Registry, Gate: r.services.Gate, Mail: mailQueue}
 	mailQueue.CheckBeforeSending(mailings.IsCurrent)
 	for _, job := range mailings.Jobs() { // only once, so that a test decides when they run
 		if err := job.Run(ctx); err != nil {
@@ -343,7 +344,7 @@ func (r *Room) Start() {
 		Admission:         r.services.Admission,
 		Erasure:           r.services.Erasure,
 		Approvals:         r.services.Approvals,
-		Confidential:      r.services.Confidential,
+		Gate:              r.services.Gate,
 		Log:               r.deps.Logger,
 		Installers:        r.services.Installers,
 		Restore:           r.services.Restore,
@@ -359,7 +360,7 @@ func (r *Room) Start() {
 
 	background := append([]jobs.Job{
 		r.services.Documents.RecognitionJob(r.services.Registry.Meetings().UrgentFiles),
-		r.services.Confidential.LAN.Job(),
+		r.services.Gate.LAN.Job(),
 		webhooks.Job(),
 		figures.Job(),
 		mailQueue.Job(),

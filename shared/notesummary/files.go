@@ -17,10 +17,8 @@ func (s Source) files(item meeting.ItemID) (out []Document) {
 		if _, isDocument := s.State.Contents[item].Document(id.Document); id.Item != item || isDocument || len(hash) != 2*sha256.Size {
 			continue
 		}
-		d, isRecalled := s.describeFile(item, hash)
 		file := meeting.Document{ID: id.Document, Versions: []meeting.Version{{Number: 1, Hash: hash, Pages: math.MaxInt}}}
-		d.Pages = s.Pages(id, file, nil)
-		if !isRecalled && !s.Erased[hash] && len(d.Pages) > 0 {
+		if d, ok := s.withPages(s.describeFile(item, hash), item, s.Pages(id, file, nil)); ok {
 			out = append(out, d)
 		}
 	}
@@ -28,13 +26,11 @@ func (s Source) files(item meeting.ItemID) (out []Document) {
 	return out
 }
 
-// describeFile returns a Document without pages. A submission that has become a document has that document's rules.
-func (s Source) describeFile(item meeting.ItemID, hash string) (out Document, isRecalled bool) {
+// describeFile returns a Document without pages.
+func (s Source) describeFile(item meeting.ItemID, hash string) (out Document) {
 	for _, d := range s.State.Contents[item].Documents {
 		if d.HasFile(hash) {
 			out.Title = d.Title
-			out.IsConfidential = out.IsConfidential || d.Handling.IsConfidential()
-			isRecalled = isRecalled || s.State.IsRecalled(item, d.Handling)
 		}
 	}
 
@@ -52,5 +48,5 @@ func (s Source) describeFile(item meeting.ItemID, hash string) (out Document, is
 	}
 
 	out.IsFile, out.IsReplaced = true, out.Title == ""
-	return out, isRecalled
+	return out
 }

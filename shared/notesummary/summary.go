@@ -54,7 +54,7 @@ type Source struct {
 	State  meeting.State
 	Person meeting.PersonID
 	Notes  notes.State
-	Erased map[string]bool // by file hash
+	Files  meeting.FileStates
 }
 
 // Collect returns all items that the person may see, in agenda order, without recalled documents and erased files.
@@ -74,13 +74,9 @@ func (s Source) Collect(pagesOf func(meeting.LayerID, meeting.Document) []Page) 
 		}
 
 		for _, d := range s.State.Contents[id].Documents {
-			if s.State.IsRecalled(id, d.Handling) {
-				continue
-			}
-			pages := slices.Clone(pagesOf(meeting.LayerID{Item: id, Document: d.ID}, d))
-			pages = slices.DeleteFunc(pages, func(p Page) bool { return s.Erased[p.Hash] })
-			if len(pages) > 0 {
-				item.Documents = append(item.Documents, Document{Title: d.Title, IsConfidential: d.Handling.IsConfidential(), Pages: pages})
+			pages := pagesOf(meeting.LayerID{Item: id, Document: d.ID}, d)
+			if noted, ok := s.withPages(Document{Title: d.Title}, id, pages); ok {
+				item.Documents = append(item.Documents, noted)
 			}
 		}
 
@@ -95,6 +91,17 @@ func (s Source) Collect(pagesOf func(meeting.LayerID, meeting.Document) []Page) 
 	return out
 }
 
+// withPages adds the pages whose files were not recalled or erased. ok is false if there are none.
+func (s Source) withPages(d Document, item meeting.ItemID, pages []Page) (_ Document, ok bool) {
+	for _, p := range pages {
+		if state := s.Files(item, p.Hash); !state.IsWithdrawn() {
+			d.Pages = append(d.Pages, p)
+			d.IsConfidential = d.IsConfidential || !state.IsOrdinary()
+		}
+	}
+	return d, len(d.Pages) > 0
+}
+
 // Pages returns a document's pages with notes: those of the latest version, and then those of earlier versions. toLatest
 // returns the map from an earlier version, or the zero Map if it is unknown.
 func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meeting.Version) reanchor.Map) []Page {
@@ -104,7 +111,7 @@ func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meet
 
 	mapFrom := func(version int) reanchor.Map {
 		_, isKnown := mapByVersion[version]
-		if v, ok := d.Version(version); ok && !isKnown && version < latest && !s.Erased[v.Hash] {
+		if v, ok := d.Version(version); ok && !isKnown && version < latest && !s.Files(id.Item, v.Hash).IsWithdrawn() {
 			mapByVersion[version] = toLatest(v)
 		}
 		return mapByVersion[version]

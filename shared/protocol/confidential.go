@@ -1,10 +1,18 @@
 package protocol
 
-import "time"
+import (
+	"time"
 
-// Endpoints for confidential documents. See [A25] to [A27].
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+)
+
+// Endpoints for the states of files, and for confidential documents. See [A24] to [A27].
 const (
 	ListDeliveries        Endpoint[None, Deliveries]               = "GET /v1/meetings/{meeting}/items/{item}/deliveries/{document}"
+	GetFileStates         Endpoint[FileStatesRequest, FileStates]  = "POST /v1/file-states"
+	ListRecalls           Endpoint[None, Recalls]                  = "GET /v1/recalls"
+	LiftRecall            Endpoint[None, Recalls]                  = "DELETE /v1/meetings/{meeting}/items/{item}/recalls/{document}"
 	ConfirmRecall         Endpoint[RecallConfirmation, None]       = "POST /v1/recalls/confirmations"
 	GetSecretRegister     Endpoint[None, SecretRegister]           = "GET /v1/secret-register"
 	GetIndependentLAN     Endpoint[None, IndependentLAN]           = "GET /v1/independent-lan"
@@ -16,11 +24,10 @@ const (
 const HandlingParam = "handling"
 
 // Codes with which a confidential document is refused. See also meeting.NeedsIndependentLAN and
-// meeting.ConfidentialElsewhere.
+// meeting.FileState.Withheld.
 const (
 	CodeConfidential         = "confidential"           // the document is not available in this form
 	CodeHandlingNotConfirmed = "handling_not_confirmed" // the request lacks HandlingParam
-	CodeRecalled             = "recalled"               // the document has been recalled
 )
 
 // Reasons why the server's network is not an independent LAN.
@@ -34,10 +41,68 @@ const (
 // StampPages is the number of pages in which a secrecy stamp is looked for: the first, and the next in case of a cover.
 const StampPages = 2
 
-// MaxRecalledFiles limits Meetings.Recalled and RecallConfirmation.Hashes.
-const MaxRecalledFiles = 500
+// MaxFilesPerRequest limits each list of a FileStatesRequest and a RecallConfirmation, and FileStates.Delete.
+const MaxFilesPerRequest = 200
 
 type (
+	// FileRef identifies a file in one place: an item or folder of a meeting or shelf, or else a task.
+	FileRef struct {
+		Meeting string         `json:"meeting,omitempty"`
+		Item    meeting.ItemID `json:"item,omitempty"`
+		Hash    string         `json:"hash"`
+		Task    task.ID        `json:"task,omitempty"`
+	}
+
+	// FileCopy is what a device has received of a file in one place: watermarked pages, or else any part without a watermark.
+	FileCopy struct {
+		FileRef
+		Watermarked bool `json:"watermarked,omitempty"`
+	}
+
+	// FileStatesRequest is the body of POST /v1/file-states.
+	FileStatesRequest struct {
+		// Version is the FileStates.Version up to which the device has applied the states of the files that it received, or "".
+		Version string `json:"version,omitempty"`
+		// Files lists further files that the device shows.
+		Files []FileRef `json:"files,omitempty"`
+		// Stored lists copies that the server may not know of, because they are older than its record of deliveries.
+		Stored []FileCopy `json:"stored,omitempty"`
+	}
+
+	// FileStates is the response of POST /v1/file-states.
+	FileStates struct {
+		// Version changes whenever the state of any file in the room does. It is opaque.
+		Version string `json:"version"`
+		// States has the files that are not ordinary, of those that the device has received or asked about.
+		States []FileState `json:"states,omitempty"`
+		// Delete lists the copies that the device must delete, and then confirm.
+		Delete []FileCopy `json:"delete,omitempty"`
+	}
+
+	// FileState is the state of a file in one place.
+	FileState struct {
+		FileRef
+		meeting.FileState
+	}
+
+	// Recalls is the response of GET /v1/recalls.
+	Recalls struct {
+		Documents []Recall `json:"documents"` // those of the latest meeting first
+	}
+
+	// Recall is a confidential document that was removed, and whose rules still protect its files.
+	Recall struct {
+		Meeting  string             `json:"meeting"`
+		Item     meeting.ItemID     `json:"item"`
+		Document meeting.DocumentID `json:"document"`
+		// MeetingTitle is the title of Meeting. Name is the name of the document's latest file, and Hashes are those of all its files.
+		MeetingTitle string   `json:"meeting_title"`
+		Name         string   `json:"name"`
+		Hashes       []string `json:"hashes"`
+		// IsFinal is true for a state secret, whose rules cannot be lifted.
+		IsFinal bool `json:"is_final,omitempty"`
+	}
+
 	// IndependentLAN is the response of GET and PUT /v1/independent-lan.
 	IndependentLAN struct {
 		Declared bool      `json:"declared,omitempty"`
@@ -52,25 +117,30 @@ type (
 		Declared bool `json:"declared"`
 	}
 
-	// RecallConfirmation is the body of POST /v1/recalls/confirmations. It lists files that the device has deleted.
+	// RecallConfirmation is the body of POST /v1/recalls/confirmations.
 	RecallConfirmation struct {
-		Hashes []string `json:"hashes"`
+		Deleted []FileCopy `json:"deleted"` // from FileStates.Delete
 	}
 
 	// Deliveries is the response of GET /v1/meetings/{meeting}/items/{item}/deliveries/{document}.
 	Deliveries struct {
 		Devices []Delivery `json:"devices"` // those that have not confirmed come first
+		// IncompleteBefore is set if the document is older than the record of deliveries, or than a restore. A device that received it
+		// before that time is listed only once it has connected again.
+		IncompleteBefore time.Time `json:"incomplete_before,omitzero"`
 	}
 
-	// Delivery is a device that received pages of a confidential document.
+	// Delivery is a device that received any part of a document's files.
 	Delivery struct {
 		Person string    `json:"person"`
 		Name   string    `json:"name"`
 		Device Device    `json:"device"`
 		At     time.Time `json:"at"`
-		// Downloaded is true if the person saved a watermarked copy, which a recall cannot delete.
+		// Downloaded is true if the person saved a copy as a file, which a recall cannot delete.
 		Downloaded bool `json:"downloaded,omitempty"`
-		// Deleted is when the device confirmed that it had deleted the document, or zero.
+		// Unconfirmed is true while the device has a copy that it must delete.
+		Unconfirmed bool `json:"unconfirmed,omitempty"`
+		// Deleted is when the device confirmed that it had deleted the last of its copies, or zero if it may still have one.
 		Deleted time.Time `json:"deleted,omitzero"`
 	}
 

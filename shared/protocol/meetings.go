@@ -48,8 +48,8 @@ type (
 		RestoredTo time.Time `json:"restored_to,omitzero"`
 		// ClockInDoubt is true while the room's time may be wrong (SPEC [E13]).
 		ClockInDoubt bool `json:"clock_in_doubt,omitempty"`
-		// Recalled lists the hashes of the files that this device must delete, and then confirm.
-		Recalled []string `json:"recalled,omitempty"`
+		// FileStatesVersion is the current FileStates.Version.
+		FileStatesVersion string `json:"file_states_version,omitempty"`
 	}
 
 	// OtherRoomMeeting describes a meeting that takes place in another room of the installation. The data comes from

@@ -16,7 +16,7 @@ func (s *Services) OpenIntegrations(ctx context.Context, roomID string, log *slo
 		return nil, nil, err
 	}
 
-	source := &integration.EventSource{Registry: s.Registry, RoomID: roomID}
+	source := &integration.EventSource{Registry: s.Registry, Gate: s.Gate, RoomID: roomID}
 	webhooks, err := webhook.Open(ctx, webhook.Config{
 		KV:     s.KV,
 		Source: source,

@@ -16,7 +16,7 @@ func (s *Services) NewJobRunner(log *slog.Logger) *jobs.Runner {
 // backgroundJobs lists the jobs of a running server. Backups are not among them, because they continue after the server has stopped.
 func (s *Server) backgroundJobs() []jobs.Job {
 	room := s.dataDir
-	mailings := distribution.Service{Registry: room.Registry, Documents: room.Documents, Mail: s.mail}
+	mailings := distribution.Service{Registry: room.Registry, Gate: room.Gate, Mail: s.mail}
 	s.mail.CheckBeforeSending(mailings.IsCurrent)
 
 	all := []jobs.Job{
@@ -24,7 +24,7 @@ func (s *Server) backgroundJobs() []jobs.Job {
 		{Name: "certificate-expiry", Every: 24 * time.Hour, Run: s.warnOfCertificateExpiry},
 		room.Registry.PollAudienceJob(),
 		room.AuditRetentionJob(),
-		room.Confidential.LAN.Job(),
+		room.Gate.LAN.Job(),
 		room.Documents.RecognitionJob(room.Registry.Meetings().UrgentFiles),
 		room.logChecker.job(),
 		s.identityProvider.Job(),

@@ -25,6 +25,7 @@ func (s *Services) NewOfficialDocs(
 	return officialdocs.New(officialdocs.Config{
 		Registry:   s.Registry,
 		Documents:  s.Documents,
+		Gate:       s.Gate,
 		Worker:     worker,
 		KV:         s.KV,
 		Mail:       mail,

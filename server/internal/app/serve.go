@@ -158,7 +158,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Ballots:           dataDir.Ballots,
 		Notes:             dataDir.Notes,
 		Erasure:           dataDir.Erasure,
-		Confidential:      dataDir.Confidential,
+		Gate:              dataDir.Gate,
 		Installers:        dataDir.Installers,
 		Restore:           dataDir.Restore,
 		RoomID:            dataDir.RoomID,

@@ -20,6 +20,7 @@ import (
 	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/erasure"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/files/signature/trust"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/ops/restorestate"
@@ -39,6 +40,7 @@ type Dependencies struct {
 	AuditStore audit.Store
 	KV         kvstore.Store
 	Documents  document.Store
+	Deliveries gate.DeliveryStore
 	Notes      privatenotes.Store
 	Ballots    ballotbox.Store
 	Mail       mailqueue.Store
@@ -80,11 +82,11 @@ type Services struct {
 	Mail      mailqueue.Store
 	Stats     *engine.Stats
 	Erasure   *erasure.Service
-	// Confidential enforces the rules of confidential documents.
-	Confidential *confidential.Service
-	Installers   *installers.Store
-	Restore      *restorestate.State
-	Admission    *admission.Controller
+	// Gate is the way to the content of the Documents.
+	Gate       *gate.Gate
+	Installers *installers.Store
+	Restore    *restorestate.State
+	Admission  *admission.Controller
 
 	directory Directory       // nil on a single server
 	secrets   secretkey.Store // is KV
@@ -186,17 +188,6 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		Log:      deps.Logger,
 	})
 
-	eraser := erasure.New(erasure.Config{
-		Registry:  registry,
-		Documents: docs,
-		KV:        deps.KV,
-		Notes:     deps.Notes,
-		Mail:      deps.Mail,
-		AuditLog:  auditLog,
-		Now:       deps.Now,
-		Log:       auditLog.Logger,
-	})
-
 	s := &Services{
 		Clock:      clock,
 		Registry:   registry,
@@ -209,17 +200,37 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		Ballots:    box,
 		Mail:       deps.Mail,
 		Stats:      stats,
-		Erasure:    eraser,
 		Installers: installers.NewStore(deps.KV, deps.Blobs, deps.DataDir),
 		Restore:    restored,
 		Admission:  &admission.Controller{},
 		directory:  deps.Directory,
 	}
 
-	s.Confidential = confidential.New(registry, docs, deps.KV, lan, deps.Now)
-	if err := s.Confidential.LoadDeliveries(ctx); err != nil {
+	s.Gate, err = gate.New(ctx, gate.Config{
+		Registry:   registry,
+		Documents:  docs,
+		Deliveries: deps.Deliveries,
+		KV:         deps.KV,
+		LAN:        lan,
+		Restore:    restored,
+		Now:        deps.Now,
+		Log:        deps.Logger,
+	})
+	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
+
+	s.Erasure = erasure.New(erasure.Config{
+		Registry:  registry,
+		Documents: docs,
+		Gate:      s.Gate,
+		KV:        deps.KV,
+		Notes:     deps.Notes,
+		Mail:      deps.Mail,
+		AuditLog:  auditLog,
+		Now:       deps.Now,
+		Log:       auditLog.Logger,
+	})
 
 	return s, nil
 }

@@ -102,9 +102,12 @@ func VerifyExport(ctx context.Context, location RoomStorageLocation, room, file 
 		if err != nil {
 			return err
 		}
-		if stored.IsConfidential, err = engine.ConfidentialIn(maps.Values(summaries)); err != nil {
+
+		records, err := engine.StoredFileRecords(maps.Values(summaries))
+		if err != nil {
 			return err
 		}
+		stored.IsConfidential = records.IsConfidential
 
 		report, err = export.Verify(file, stored)
 		return err

@@ -132,7 +132,7 @@ func (a *MeetingActor) addRoomFacts(to *meeting.Actor) {
 	to.RoomName = room.Name
 	to.Roster.ErasedFiles = room.ErasedFiles
 	to.IsClockInDoubt = a.isInDoubt()
-	to.NextSecret = meeting.SecretPosition{Order: a.options.nextSecretOrder(), Series: a.options.SecretSeries}
+	to.NextSecret = meeting.SecretPosition{Order: a.options.records.nextSecretOrder(), Series: a.options.SecretSeries}
 }
 
 // retryWithReceiptLookup executes a batch again after its commit found a duplicate command. This time it looks up the
@@ -397,7 +397,8 @@ func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 
 	if changed {
 		a.encodedSummary = summary
-		a.lastCommittedState.set(b.state) // the jobs that a new summary wakes read the state at once
+		a.options.records.replace(a.id, filesOfMeeting(a.id, b.state)) // first, so that whoever sees the state also finds its rules
+		a.lastCommittedState.set(b.state)                              // the jobs that a new summary wakes read the state at once
 		a.options.onSummary(*out.Summary)
 	}
 

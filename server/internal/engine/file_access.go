@@ -11,11 +11,11 @@ import (
 
 // FileAccess decides whether a person may read a meeting's file, or add a file to a meeting. It is safe for concurrent use.
 type FileAccess struct {
-	log          Log
-	files        FileStore
-	actors       *actorPool
-	catalog      *Catalog
-	confidential *ConfidentialFiles
+	log     Log
+	files   FileStore
+	actors  *actorPool
+	catalog *Catalog
+	records *FileRecords
 }
 
 // MayReadFile reports whether the person may read a file, and returns the file's name. The file must be a version of a
@@ -31,8 +31,6 @@ type FoundFile struct {
 	Name string
 	// Title is the title of the file's document, or "" if the file is not a document of an item.
 	Title string
-	// HasRules is true if the file's document is confidential in the state that allowed the access.
-	HasRules bool
 }
 
 // FindFile is like MayReadFile, for callers that send the file's content.
@@ -46,11 +44,7 @@ func (a *FileAccess) FindFile(ctx context.Context, person, id, item, hash string
 	itemID := meeting.ItemID(item)
 	if s.MaySeeItem(who, itemID) {
 		if v := findDocumentVersionByHash(s.Contents[itemID], hash); v.Hash != "" {
-			return FoundFile{
-				Name:     v.Name,
-				Title:    titleOfFile(s.Contents[itemID], hash),
-				HasRules: hasRules(s.Contents[itemID], hash),
-			}, true, nil
+			return FoundFile{Name: v.Name, Title: titleOfFile(s.Contents[itemID], hash)}, true, nil
 		}
 	}
 
@@ -96,7 +90,6 @@ type ReadableFile struct {
 	Document meeting.DocumentID
 	Version  int
 	Hash     string
-	HasRules bool // see FoundFile
 	// Official is set instead of Document for a file of an official document.
 	Official meeting.OfficialRef
 }
@@ -125,13 +118,7 @@ func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID
 	add := func(i meeting.ItemID, d meeting.Document, v meeting.Version) {
 		if v.Hash != "" && !seen[v.Hash] {
 			seen[v.Hash] = true
-			out = append(out, ReadableFile{
-				Item:     i,
-				Document: d.ID,
-				Version:  v.Number,
-				Hash:     v.Hash,
-				HasRules: d.Handling.IsConfidential(),
-			})
+			out = append(out, ReadableFile{Item: i, Document: d.ID, Version: v.Number, Hash: v.Hash})
 		}
 	}
 

@@ -29,7 +29,7 @@ func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool
 	isSecretary := s.People[person].HasRole(meeting.Secretary)
 	for _, i := range s.Agenda {
 		if s.MaySeeItem(person, i) && findDocumentVersionByHash(s.Contents[i], c.hash).Hash != "" {
-			return isSecretary || (!c.isConfidential && !hasRules(s.Contents[i], c.hash))
+			return isSecretary || (!c.isConfidential && s.FileState(i, c.hash).IsOrdinary())
 		}
 	}
 
@@ -50,7 +50,7 @@ func (a *FileAccess) findReasonsPersonMayUseFile(
 		return nil, nil //nolint:nilnil // the command names no file
 	}
 
-	proof := &fileAccessProof{hash: hash, isConfidential: a.confidential.IsConfidential(hash)}
+	proof := &fileAccessProof{hash: hash, isConfidential: a.records.IsConfidential(hash)}
 	attach, ok := cmd.(meeting.AttachDocument)
 	if ok && a.catalog.isParticipant(string(person), attach.Source) && a.mayCopyFrom(string(person), attach.Source, hash) {
 		_, ok, err := a.MayReadFile(ctx, string(person), attach.Source, "", hash)
@@ -107,7 +107,7 @@ func addedFile(cmd meeting.Command) (hash string, ok bool) {
 // mayCopyFrom reports whether a person who may read a file in a meeting may also add it to another one. Only the
 // meeting's secretaries may do so with a confidential file, because a copy has its own audience and recall.
 func (a *FileAccess) mayCopyFrom(person, id, hash string) bool {
-	uses := a.confidential.ConfidentialUses(hash)
+	uses := a.records.ConfidentialUses(hash)
 	return len(uses) == 0 || (slices.ContainsFunc(uses, func(f ConfidentialFile) bool { return f.Meeting == id }) &&
 		a.catalog.isSecretaryOf(person, id))
 }

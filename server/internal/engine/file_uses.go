@@ -17,11 +17,11 @@ import (
 
 // FileUsage finds where uploaded files are used, so that a file is erased only if it may be. It is safe for concurrent use.
 type FileUsage struct {
-	log          Log
-	actors       *actorPool
-	catalog      *Catalog
-	confidential *ConfidentialFiles
-	tasks        *Tasks
+	log     Log
+	actors  *actorPool
+	catalog *Catalog
+	records *FileRecords
+	tasks   *Tasks
 }
 
 // FileUse is an event that added a file to a meeting, a shelf or a task. The file may have been removed since.
@@ -147,7 +147,7 @@ func (u *FileUsage) IsProtected(ctx context.Context, uses []FileUse) (bool, erro
 	for _, use := range uses {
 		switch {
 		case use.IsRecord ||
-			slices.ContainsFunc(u.confidential.ConfidentialUses(use.Hash), func(f ConfidentialFile) bool { return f.Secret.Hash != "" }):
+			slices.ContainsFunc(u.records.ConfidentialUses(use.Hash), func(f ConfidentialFile) bool { return f.Secret.Hash != "" }):
 			return true, nil
 		case use.Task != "" && use.Stream.Kind == protocol.StreamTasks:
 			t, err := u.tasks.findTask(ctx, "", use.Task)

@@ -56,10 +56,10 @@ type Options struct {
 	Observer ChangeObserver
 
 	// Open sets the fields below. room returns the committed roster, and accounts its accountLists.
-	room            func() roster.State
-	accounts        func() accountLists
-	nextSecretOrder func() int // see meeting.SecretPosition.Order
-	onSummary       func(StoredMeetingSummary)
+	room      func() roster.State
+	accounts  func() accountLists
+	records   *FileRecords
+	onSummary func(StoredMeetingSummary)
 	// onAccountsChanged must not block.
 	onAccountsChanged func()
 	// onOfficeChanged is called after a command that may have changed what meetings copy from the roster.
@@ -94,15 +94,15 @@ type Registry struct {
 
 	changedAudiences *changedAudiences
 
-	catalog      *Catalog
-	confidential *ConfidentialFiles
-	signals      *ChangeSignals
-	meetings     *MeetingReader
-	fileAccess   *FileAccess
-	fileUsage    *FileUsage
-	search       *SearchIndex
-	register     *Register
-	loading      *LoadingBrowsers
+	catalog    *Catalog
+	records    *FileRecords
+	signals    *ChangeSignals
+	meetings   *MeetingReader
+	fileAccess *FileAccess
+	fileUsage  *FileUsage
+	search     *SearchIndex
+	register   *Register
+	loading    *LoadingBrowsers
 }
 
 // Open loads a room from the log and starts it.
@@ -142,7 +142,6 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 func newRegistry(options Options, epoch *LogEpochTracker) *Registry {
 	reg := &Registry{
 		epoch:            epoch,
-		confidential:     newConfidentialFiles(),
 		signals:          newChangeSignals(),
 		changedAudiences: newChangedAudiences(),
 		loading:          &LoadingBrowsers{clock: options.Clock},
@@ -150,7 +149,12 @@ func newRegistry(options Options, epoch *LogEpochTracker) *Registry {
 
 	options.room = func() roster.State { return reg.rosterActor.State() }
 	options.accounts = func() accountLists { return reg.rosterActor.accountLists() }
-	options.nextSecretOrder = reg.confidential.nextSecretOrder
+	reg.records = newFileRecords(func(hash string) bool { return options.room().ErasedFiles[hash] }, func() {
+		if reg.rosterActor != nil { // not yet while the list is loaded
+			reg.rosterActor.NotifyMeetingListChanged()
+		}
+	})
+	options.records = reg.records
 	options.onSummary = reg.onSummary
 	options.onAccountsChanged = func() { reg.actors.refreshAccounts() }
 	options.onAudienceChanged = reg.changedAudiences.add
@@ -161,23 +165,23 @@ func newRegistry(options Options, epoch *LogEpochTracker) *Registry {
 	cache := newSearchCache()
 	reg.catalog = newCatalog(options.Clock, options.room, options.accounts)
 	reg.actors = newActorPool(options, epoch, reg.catalog, cache.removeIfStale)
-	reg.search = &SearchIndex{room: options.room, actors: reg.actors, catalog: reg.catalog, cache: cache}
+	reg.search = &SearchIndex{records: reg.records, actors: reg.actors, catalog: reg.catalog, cache: cache}
 	reg.tasks = newTasks(options, epoch, reg.actors, reg.catalog, reg.search)
 	reg.meetings = &MeetingReader{log: options.Log, actors: reg.actors, catalog: reg.catalog, loading: reg.loading}
 	reg.register = &Register{room: options.room, lastSerial: options.LastSerial, actors: reg.actors, catalog: reg.catalog}
 	reg.fileAccess = &FileAccess{
-		log:          options.Log,
-		files:        options.Files,
-		actors:       reg.actors,
-		catalog:      reg.catalog,
-		confidential: reg.confidential,
+		log:     options.Log,
+		files:   options.Files,
+		actors:  reg.actors,
+		catalog: reg.catalog,
+		records: reg.records,
 	}
 	reg.fileUsage = &FileUsage{
-		log:          options.Log,
-		actors:       reg.actors,
-		catalog:      reg.catalog,
-		confidential: reg.confidential,
-		tasks:        reg.tasks,
+		log:     options.Log,
+		actors:  reg.actors,
+		catalog: reg.catalog,
+		records: reg.records,
+		tasks:   reg.tasks,
 	}
 
 	return reg
@@ -194,7 +198,7 @@ func (reg *Registry) loadSummaries(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		reg.confidential.replace(meetingSummaryBody{}, entry.body)
+		reg.records.replace(s.MeetingID, entry.body.files())
 		reg.catalog.put(entry)
 		reg.signals.entryLoaded(entry.body)
 	}
@@ -209,9 +213,7 @@ func (reg *Registry) onSummary(s StoredMeetingSummary) {
 		return // the actor has just encoded it
 	}
 
-	// The rules come first, so that whoever sees the new entry also finds its rules.
 	previous := reg.catalog.entry(s.MeetingID).body
-	reg.confidential.replace(previous, entry.body)
 	reg.catalog.put(entry)
 
 	reg.signals.entryChanged(previous, entry.body)
@@ -243,8 +245,8 @@ func (reg *Registry) Catalog() *Catalog { return reg.catalog }
 // Meetings returns the reader of single meetings.
 func (reg *Registry) Meetings() *MeetingReader { return reg.meetings }
 
-// Confidential returns the index of the files that have handling rules.
-func (reg *Registry) Confidential() *ConfidentialFiles { return reg.confidential }
+// FileRecords returns the states of all files.
+func (reg *Registry) FileRecords() *FileRecords { return reg.records }
 
 // FileAccess returns the access checks for files.
 func (reg *Registry) FileAccess() *FileAccess { return reg.fileAccess }
@@ -356,7 +358,7 @@ func (reg *Registry) fillTrustedFields(
 		c.Participant = c.Participant.WithDetailsOf(p)
 		return c, nil
 	case meeting.AttachDocument:
-		c.Handling = reg.confidential.inheritHandling(c.Handling, c.Hash)
+		c.Handling = reg.records.inheritHandling(c.Handling, c.Hash)
 		return reg.fillFileSize(ctx, c)
 	}
 

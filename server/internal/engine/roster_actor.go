@@ -35,6 +35,14 @@ var rosterModel = streamModel[roster.State, roster.Event]{
 		}
 		return s
 	},
+	redactState: roster.State.ForDevices,
+	redactBody: func(body []byte) []byte {
+		e, _ := roster.DecodeEvent(body) // it has been decoded or encoded before
+		if e, isRedacted := roster.EventForDevices(e); isRedacted {
+			body, _ = roster.EncodeEvent(e)
+		}
+		return body
+	},
 }
 
 // RosterActor applies changes to the room's name and list of people, one change at a time. It is safe for concurrent
@@ -223,6 +231,9 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 		ra.size = size
 		ra.publishState(change.after)
 		ra.NotifyMeetingListChanged() // the list depends on a person's roles and units
+		if len(change.after.ErasedFiles) != len(before.ErasedFiles) {
+			ra.options.records.erasuresChanged()
+		}
 	}
 	if err := ra.store.commit(batch, []*streamChange[roster.State]{change}, publish); err != nil {
 		return fmt.Errorf("save roster: %w", err)

@@ -11,7 +11,6 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/search"
 	"phonghop/shared/notesummary"
 	"phonghop/shared/protocol"
@@ -20,7 +19,7 @@ import (
 
 // SearchIndex finds text in the meetings that a person may see. It is safe for concurrent use.
 type SearchIndex struct {
-	room    func() roster.State
+	records *FileRecords
 	actors  *actorPool
 	catalog *Catalog
 	cache   *searchCache
@@ -53,7 +52,7 @@ func (f MeetingFilter) matches(m protocol.MeetingSummary) bool {
 // SearchableMeeting is the part of a meeting that one person is currently allowed to search.
 type SearchableMeeting struct {
 	Summary        protocol.MeetingSummary
-	erased         map[string]bool
+	files          meeting.FileStates
 	viewer         meeting.PersonID
 	indexedMeeting *indexedMeeting
 }
@@ -87,7 +86,7 @@ func (x *SearchIndex) Search(ctx context.Context, person string, filter MeetingF
 
 		m := SearchableMeeting{
 			Summary:        summary,
-			erased:         x.room().ErasedFiles,
+			files:          x.records.statesIn(summary.ID),
 			viewer:         meeting.PersonID(person),
 			indexedMeeting: entry,
 		}
@@ -104,7 +103,7 @@ func (x *SearchIndex) Search(ctx context.Context, person string, filter MeetingF
 // see the meeting.
 func (x *SearchIndex) Searchable(ctx context.Context, person, meetingID string) (SearchableMeeting, error) {
 	entry, err := x.indexedMeetingFor(ctx, meetingID)
-	return SearchableMeeting{erased: x.room().ErasedFiles, viewer: meeting.PersonID(person), indexedMeeting: entry}, err
+	return SearchableMeeting{files: x.records.statesIn(meetingID), viewer: meeting.PersonID(person), indexedMeeting: entry}, err
 }
 
 // IsExternal reports whether the person may not see the meeting, and so finds only the documents that were issued to them.
@@ -117,18 +116,18 @@ func (m SearchableMeeting) matchesUnit(q text.Query) bool {
 // FindText searches the parts of the meeting's text that the searching person may see. It returns the first matches of
 // q, up to limit.
 func (m SearchableMeeting) FindText(q text.Query, limit int) []protocol.MeetingHit {
-	return m.indexedMeeting.index.WithErased(m.erased).Find(m.indexedMeeting.state, m.viewer, q, limit)
+	return m.indexedMeeting.index.WithFileStates(m.files).Find(m.indexedMeeting.state, m.viewer, q, limit)
 }
 
 // FindOwn searches the notes, questions and opinions of the searching person, who replaces author.Person.
 func (m SearchableMeeting) FindOwn(author search.Author, q text.Query, limit int) []protocol.MeetingHit {
 	author.Person = m.viewer
-	return m.indexedMeeting.index.WithErased(m.erased).FindOwn(m.indexedMeeting.state, author, q, limit)
+	return m.indexedMeeting.index.WithFileStates(m.files).FindOwn(m.indexedMeeting.state, author, q, limit)
 }
 
 // NoteSource returns what a summary of the searching person's private notes is made from.
 func (m SearchableMeeting) NoteSource(own notes.State) notesummary.Source {
-	return notesummary.Source{State: m.indexedMeeting.state, Person: m.viewer, Notes: own, Erased: m.erased}
+	return notesummary.Source{State: m.indexedMeeting.state, Person: m.viewer, Notes: own, Files: m.files}
 }
 
 // Documents lists the documents that the person may read.
@@ -156,6 +155,7 @@ func (m SearchableMeeting) SearchHitForPage(d ReadableFile, page int) protocol.M
 		Title:    doc.Title,
 		Document: string(d.Document),
 		Version:  d.Version,
+		Hash:     d.Hash,
 		Page:     page,
 	}
 }

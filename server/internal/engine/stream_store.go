@@ -24,6 +24,23 @@ type streamModel[S snapshotter, E any] struct {
 	restore func(stream string, snapshot []byte) (S, error)
 	decode  func(LogEntry) (E, error)
 	apply   func(S, ...E) S
+	// redactState and redactBody return what subscribers get of a state and of an event. If they are nil, subscribers get all.
+	redactState func(S) S
+	redactBody  func([]byte) []byte
+}
+
+func (m streamModel[S, E]) wireEvent(e LogEntry) protocol.Event {
+	if m.redactBody != nil {
+		e.Body = m.redactBody(e.Body)
+	}
+	return e.wireEvent()
+}
+
+func (m streamModel[S, E]) wireState(state S) S {
+	if m.redactState != nil {
+		return m.redactState(state)
+	}
+	return state
 }
 
 // streamStore loads, commits and broadcasts streams that are each the only stream of their owner in the Log: the roster
@@ -127,7 +144,7 @@ func (s *streamStore[S, E]) load(ctx context.Context, name string) (*storedStrea
 		if events[i], err = s.model.decode(e); err != nil {
 			return nil, fmt.Errorf("%s, entry %d: %w", name, e.Seq, err)
 		}
-		stream.feed.addRecentEvent(e.wireEvent())
+		stream.feed.addRecentEvent(s.model.wireEvent(e))
 	}
 
 	stream.state = s.model.apply(stream.state, events...)
@@ -199,8 +216,9 @@ func (s *streamStore[S, E]) commit(batch LogWriteBatch, changes []*streamChange[
 		s.options.Stats.CommittedEvents.Add(int64(len(c.entries)))
 		for _, e := range c.entries {
 			s.lastEventAt = e.At
-			c.feed.addRecentEvent(e.wireEvent())
-			s.broadcast(c.feed, eventMessage(e.Stream, e.wireEvent()))
+			event := s.model.wireEvent(e)
+			c.feed.addRecentEvent(event)
+			s.broadcast(c.feed, eventMessage(e.Stream, event))
 		}
 
 		c.eventsSinceSnapshot += len(c.entries)
@@ -252,7 +270,8 @@ func (s *streamStore[S, E]) subscribe(ctx context.Context, sub Subscriber, posit
 			slog.Error("cannot load stream", "stream", position.Stream, "err", err)
 			return refuseSubscription(sub, position.Stream, protocol.CodeUnavailable)
 		}
-		sub.Deliver(stream.feed.subscribeResponse(sub, position, frameEncoder{s.options.PrepareFrame}, stream.state.Snapshot))
+		snapshot := s.model.wireState(stream.state).Snapshot
+		sub.Deliver(stream.feed.subscribeResponse(sub, position, frameEncoder{s.options.PrepareFrame}, snapshot))
 		stream.feed.subscribers.add(sub)
 		return nil
 	})

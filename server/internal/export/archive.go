@@ -55,7 +55,6 @@ type dossierEntry struct {
 	at         time.Time // when it came into the meeting
 	item       meeting.ItemID
 	hash       string
-	hasRules   bool                    // its document was confidential when the export listed it
 	isIncoming bool                    // it is a document of an item
 	issued     meeting.OfficialVersion // zero unless the room has issued it
 	fullNumber string                  // as the secretary typed it
@@ -79,7 +78,7 @@ func (j *Job) listArchive(s meeting.State, data generator.MeetingData) ([]dossie
 	}
 
 	return slices.DeleteFunc(entries, func(e dossierEntry) bool {
-		isOmitted := e.hasRules || j.Registry.Confidential().IsConfidential(e.hash)
+		isOmitted := j.Gate.IsConfidential(e.hash)
 		if isOmitted {
 			j.Warn(protocol.WarningConfidentialOmitted, e.Subject)
 		}
@@ -233,7 +232,7 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.M
 				continue
 			}
 
-			if j.Documents.CheckNotErased(v.Hash) != nil {
+			if j.Gate.State(protocol.FileRef{Hash: v.Hash}).IsErased() {
 				j.Warn(protocol.WarningFileOmitted, d.Title)
 				continue
 			}
@@ -242,7 +241,6 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.M
 				at:         v.At,
 				item:       id,
 				hash:       v.Hash,
-				hasRules:   d.Handling.IsConfidential(),
 				isIncoming: true,
 				Document: sip.Document{
 					Kind:       cmp.Or(d.Kind, d.Title),

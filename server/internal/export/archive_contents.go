@@ -65,18 +65,23 @@ func (j *Job) ArchiveContents(ctx context.Context) (out protocol.ArchiveContents
 
 // propose adds a document with the facts of its letterhead.
 func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.ArchiveContents) error {
-	f, err := j.Documents.Open(ctx, e.hash)
+	file, err := j.Gate.OpenOrdinary(ctx, e.hash)
+	if err != nil {
+		return err
+	}
+
+	f, err := file.Open(ctx)
 	if err != nil {
 		return err
 	}
 
 	_ = f.Close() // it was opened only to find a damaged file
-	page, err := j.Documents.Text(ctx, e.hash, 1)
+	page, err := file.Text(ctx, 1)
 	if err != nil {
 		return err
 	}
 
-	scans, err := j.Documents.RecognitionProgress(ctx, e.hash)
+	scans, err := file.Recognition(ctx)
 	if needsSearchableCopy(scans, e.Pages) && (len(scans.PendingPages) > 0 || scans.RecognizedCount == 0) {
 		j.Warn(protocol.WarningScanNotSearchable, e.Subject)
 	}
@@ -117,7 +122,12 @@ func (j *Job) checkSignatureSupport(ctx context.Context, e dossierEntry) error {
 		j.Warn(protocol.WarningNoTimestamp, e.Subject)
 	}
 
-	signatures, err := j.Documents.Signatures(ctx, e.hash)
+	file, err := j.Gate.OpenOrdinary(ctx, e.hash)
+	if err != nil {
+		return err
+	}
+
+	signatures, err := file.Signatures(ctx)
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 	"phonghop/server/internal/export/sip"
 	"phonghop/server/internal/files/convert/imagepdf"
 	"phonghop/server/internal/files/document"
-	"phonghop/shared/domain/meeting"
+	"phonghop/server/internal/files/gate"
 	"phonghop/shared/protocol"
 )
 
@@ -50,36 +50,36 @@ func copyFrom(r io.Reader) func(io.Writer) error {
 // addStored writes a stored file, and a searchable copy of an incoming scan. A damaged file ends the export, because a
 // dossier must be whole.
 func (a *archiveWriter) addStored(ctx context.Context, e dossierEntry) error {
-	if err := a.checkMayArchive(ctx, e); err != nil {
-		return err
-	}
-
 	if e.issued.IsSignedDigitally() {
 		if err := a.extend(ctx, &e); err != nil {
 			return err
 		}
 	}
 
-	f, err := a.openFile(ctx, e.hash, e.Subject)
+	var f *document.File
+	file, err := a.Gate.Open(ctx, a.request(e.item, e.hash, gate.FormExact))
+	if err == nil {
+		f, err = a.openFile(ctx, file, e.Subject)
+	}
 	if err != nil {
 		if isFaultOfFile(err) {
 			a.Warn(protocol.WarningFileOmitted, e.Subject)
 		}
-		return err
+		return asChangeSinceStart(err)
 	}
 	defer func() { _ = f.Close() }() // read-only
 
-	scans, err := a.Documents.RecognitionProgress(ctx, e.hash)
+	scans, err := file.Recognition(ctx)
 	if err != nil {
 		return err
 	}
 
 	e.Scanned = e.Scanned || isScan(scans.Scans, e.Pages)
-	isPDFA, err := a.add(e, a.copyVerified(f))
+	isPDFA, err := a.add(e, copyVerified(file, f))
 	count := len(a.index)
 
 	if err == nil && e.isIncoming && needsSearchableCopy(scans, e.Pages) {
-		err = a.addSearchableCopy(ctx, e, scans.Scans)
+		err = a.addSearchableCopy(ctx, e, file, scans.Scans)
 	}
 
 	// A scan has its own warning, or is followed by the approved PDF/A.
@@ -88,14 +88,6 @@ func (a *archiveWriter) addStored(ctx context.Context, e dossierEntry) error {
 	}
 
 	return err
-}
-
-// checkMayArchive fails if the person has lost access to a file, or it has become confidential, since the export started.
-func (a *archiveWriter) checkMayArchive(ctx context.Context, e dossierEntry) error {
-	if a.Registry.Confidential().IsConfidential(e.hash) {
-		return refuse(meeting.ChangedSinceRead, "document")
-	}
-	return a.checkStillReadable(ctx, e.item, e.hash)
 }
 
 // extend makes e the issued file with validation data and a timestamp, as far as they can be had.
@@ -120,7 +112,7 @@ func (a *archiveWriter) extend(ctx context.Context, e *dossierEntry) error {
 }
 
 // addSearchableCopy adds a PDF/A file with the images of a scan and its recognised words.
-func (a *archiveWriter) addSearchableCopy(ctx context.Context, e dossierEntry, scans document.Scans) error {
+func (a *archiveWriter) addSearchableCopy(ctx context.Context, e dossierEntry, file gate.File, scans document.Scans) error {
 	if len(scans.PendingPages) > 0 || scans.RecognizedCount == 0 {
 		a.Warn(protocol.WarningScanNotSearchable, e.Subject)
 		return nil
@@ -138,7 +130,7 @@ func (a *archiveWriter) addSearchableCopy(ctx context.Context, e dossierEntry, s
 	}
 	defer func() { _ = f.Close() }() // it is deleted
 
-	if err := a.writeSearchable(ctx, f, e.hash); isFaultOfFile(err) {
+	if err := a.writeSearchable(ctx, f, file); isFaultOfFile(err) {
 		a.Warn(protocol.WarningScanNotSearchable, e.Subject)
 		return nil
 	} else if err != nil {
@@ -148,8 +140,8 @@ func (a *archiveWriter) addSearchableCopy(ctx context.Context, e dossierEntry, s
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
 		return err
 	}
-	if err := a.checkMayArchive(ctx, e); err != nil { // rendering may have taken minutes
-		return err
+	if err := file.Recheck(ctx); err != nil { // rendering may have taken minutes
+		return asChangeSinceStart(err)
 	}
 
 	e.Remark = "bản sao tìm kiếm được của bản quét ở trên; chữ do máy nhận dạng, không có chữ ký số"
@@ -161,9 +153,9 @@ func (a *archiveWriter) addSearchableCopy(ctx context.Context, e dossierEntry, s
 	return err
 }
 
-func (a *archiveWriter) writeSearchable(ctx context.Context, f *os.File, hash string) error {
+func (a *archiveWriter) writeSearchable(ctx context.Context, f *os.File, file gate.File) error {
 	const bytesPerPage = 1 << 20
-	record, err := a.Documents.Document(ctx, hash)
+	record, err := file.Record(ctx)
 	if err != nil {
 		return err
 	}
@@ -176,8 +168,8 @@ func (a *archiveWriter) writeSearchable(ctx context.Context, f *os.File, hash st
 		if err := a.Progress(a.share); err != nil { // so that others get a turn
 			return document.Image{}, nil, err
 		}
-		text, textErr := a.Documents.Text(ctx, hash, page)
-		rendered, err := a.Documents.Page(ctx, hash, page, document.WidthXL) // over 200 dpi on A4 in both orientations
+		text, textErr := file.Text(ctx, page)
+		rendered, err := file.Page(ctx, page, document.WidthXL) // over 200 dpi on A4 in both orientations
 		return rendered.Image, text.Lines, errors.Join(textErr, err)
 	})
 

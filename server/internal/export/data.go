@@ -14,6 +14,7 @@ import (
 	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/export/bundle"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
@@ -21,8 +22,8 @@ import (
 
 // storedFile is a document and its place in a data export. name has no extension.
 type storedFile struct {
-	folder, name, hash string
-	hasRules           bool // its document was confidential when the export listed it
+	folder, name string
+	protocol.FileRef
 }
 
 // dataWriter writes a data export.
@@ -55,7 +56,7 @@ func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 	ids := []string{j.Meeting}
 	if j.Meeting == "" {
 		ids = d.allMeetings()
-		snapshot, err := room.Snapshot()
+		snapshot, err := room.ForDevices().Snapshot()
 		if err != nil {
 			return err
 		}
@@ -139,7 +140,7 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 		return err
 	}
 
-	return d.addFiles(ctx, folder, readableFiles(s, d.reader))
+	return d.addFiles(ctx, folder, readableFiles(id, s, d.reader))
 }
 
 // collectOfficeTasks keeps the tasks from the unrestricted parts of a meeting.
@@ -208,7 +209,11 @@ func (d *dataWriter) addBallotList(ctx context.Context, file, name string, v mee
 func (d *dataWriter) omit(warning, file string) { d.Warn(warning, d.out.Omit(file)) }
 
 // readableFiles lists the files of a meeting that the person may read. The numbers in their names keep these unique.
-func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
+func readableFiles(meetingID string, s meeting.State, who meeting.PersonID) (files []storedFile) {
+	add := func(folder, name string, item meeting.ItemID, hash string) {
+		files = append(files, storedFile{folder, name, protocol.FileRef{Meeting: meetingID, Item: item, Hash: hash}})
+	}
+
 	for n, id := range s.Agenda {
 		item := fmt.Sprintf("%02d_", n+1)
 		if s.MaySeeItem(who, id) {
@@ -216,24 +221,14 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 			for i, doc := range s.Contents[id].Documents {
 				for _, v := range doc.Versions {
 					name := fmt.Sprintf("%s/%02d_%s_v%d", item, i+1, protocol.FileNamePart(doc.Title), v.Number)
-					files = append(files, storedFile{
-						folder:   bundle.DocumentsFolder,
-						name:     name,
-						hash:     v.Hash,
-						hasRules: doc.Handling.IsConfidential(),
-					})
+					add(bundle.DocumentsFolder, name, id, v.Hash)
 				}
 			}
 		}
 
 		for i, p := range s.Secretariat[id].Submissions {
 			if readable, ok := s.FindSubmission(who, id, p.Hash); ok && readable.ID == p.ID {
-				files = append(files, storedFile{
-					folder:   "submissions",
-					name:     fmt.Sprintf("%s/s%02d_%s", item, i+1, nameWithoutExtension(p.Name)),
-					hash:     p.Hash,
-					hasRules: false,
-				})
+				add("submissions", fmt.Sprintf("%s/s%02d_%s", item, i+1, nameWithoutExtension(p.Name)), id, p.Hash)
 			}
 		}
 	}
@@ -244,31 +239,25 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 			name += "_" + v.File.Hash[:8]
 		}
 
-		files = append(files, storedFile{folder: bundle.OfficialFolder, name: name, hash: v.LatestFile().Hash, hasRules: false})
+		add(bundle.OfficialFolder, name, v.Ref.RouteItem(), v.LatestFile().Hash)
 		if extended := v.Extension.File.Hash; extended != "" {
-			files = append(files, storedFile{
-				folder:   bundle.OfficialFolder,
-				name:     name + "_luu-tru",
-				hash:     extended,
-				hasRules: false,
-			})
+			add(bundle.OfficialFolder, name+"_luu-tru", v.Ref.RouteItem(), extended)
 		}
 		if v.Scan.Hash != "" && v.SearchableFile().Hash != v.Scan.Hash {
-			files = append(files, storedFile{
-				folder:   bundle.OfficialFolder,
-				name:     name + "_ban-dien-tu",
-				hash:     v.SearchableFile().Hash,
-				hasRules: false,
-			})
+			add(bundle.OfficialFolder, name+"_ban-dien-tu", v.Ref.RouteItem(), v.SearchableFile().Hash)
 		}
 	}
 
-	return append(files, answerFiles(s, who, files)...)
+	return append(files, answerFiles(meetingID, s, who, files)...)
 }
 
 // answerFiles lists the files and signed forms of the written opinions that the person may read. It leaves out those
 // in listed, which has the files of counted answers once they are attached to the item.
-func answerFiles(s meeting.State, who meeting.PersonID, listed []storedFile) (files []storedFile) {
+func answerFiles(meetingID string, s meeting.State, who meeting.PersonID, listed []storedFile) (files []storedFile) {
+	ref := func(hash string) protocol.FileRef {
+		return protocol.FileRef{Meeting: meetingID, Item: meeting.ConsultationItem, Hash: hash}
+	}
+
 	for _, a := range slices.Concat(s.Inboxes[who].Answers, s.Secretariat[meeting.ConsultationItem].Answers) {
 		prefix := string(a.Person)
 		if a.Late {
@@ -276,11 +265,11 @@ func answerFiles(s meeting.State, who meeting.PersonID, listed []storedFile) (fi
 		}
 
 		for _, f := range []storedFile{
-			{"answers", prefix + "_" + nameWithoutExtension(a.File.Name), a.File.Hash, false},
-			{"answers", prefix + ".signed", a.Form.Signed.Hash, false},
+			{"answers", prefix + "_" + nameWithoutExtension(a.File.Name), ref(a.File.Hash)},
+			{"answers", prefix + ".signed", ref(a.Form.Signed.Hash)},
 		} {
-			_, readable := s.AnswerFileName(who, f.hash)
-			isAttached := !a.Late && slices.ContainsFunc(listed, func(old storedFile) bool { return old.hash == f.hash })
+			_, readable := s.AnswerFileName(who, f.Hash)
+			isAttached := !a.Late && slices.ContainsFunc(listed, func(old storedFile) bool { return old.Hash == f.Hash })
 			if readable && !isAttached && !slices.Contains(files, f) {
 				files = append(files, f)
 			}
@@ -301,26 +290,7 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 			return err
 		}
 
-		if file.hasRules || d.Registry.Confidential().IsConfidential(file.hash) {
-			d.omit(protocol.WarningConfidentialOmitted, path.Join(folder, file.folder, file.name+".pdf"))
-			continue
-		}
-
-		f, err := d.openFile(ctx, file.hash, path.Base(file.name)) // the audit log must not get a restricted item's title
-		if err := d.addFile(path.Join(folder, file.folder, file.name+".pdf"), f, err); err != nil {
-			return err
-		}
-		if !d.withOriginals {
-			continue
-		}
-
-		f, name, err := d.Documents.OpenOriginal(ctx, file.hash)
-		if errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
-			continue // it was uploaded as a PDF
-		}
-
-		extension := strings.TrimSuffix("."+protocol.FileNamePart(path.Ext(name)), ".")
-		if err := d.addFile(path.Join(folder, bundle.OriginalsFolder, file.name+extension), f, err); err != nil {
+		if err := d.addStored(ctx, folder, file); err != nil {
 			return err
 		}
 	}
@@ -328,16 +298,45 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 	return nil
 }
 
-// addFile writes and closes a file, given the result of opening it. It omits a damaged file.
-func (d *dataWriter) addFile(name string, f *document.File, openErr error) error {
-	if isFaultOfFile(openErr) {
+func (d *dataWriter) addStored(ctx context.Context, folder string, stored storedFile) error {
+	request := d.request(stored.Item, stored.Hash, gate.FormExact)
+	request.FileRef = stored.FileRef
+	pdfName := path.Join(folder, stored.folder, stored.name+".pdf")
+
+	file, err := d.Gate.OpenListed(ctx, request)
+	if err != nil {
+		return d.addFile(pdfName, file, nil, err)
+	}
+
+	f, err := d.openFile(ctx, file, path.Base(stored.name)) // the audit log must not get a restricted item's title
+	if err := d.addFile(pdfName, file, f, err); err != nil || !d.withOriginals {
+		return err
+	}
+
+	f, name, err := file.OpenOriginal(ctx)
+	if errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
+		return nil // it was uploaded as a PDF
+	}
+
+	extension := strings.TrimSuffix("."+protocol.FileNamePart(path.Ext(name)), ".")
+	return d.addFile(path.Join(folder, bundle.OriginalsFolder, stored.name+extension), file, f, err)
+}
+
+// addFile writes and closes a file, given the result of opening it. It omits a confidential, erased or damaged file.
+func (d *dataWriter) addFile(name string, file gate.File, f *document.File, openErr error) error {
+	switch {
+	case isWithheld(openErr):
+		d.omit(protocol.WarningConfidentialOmitted, name)
+		return nil
+	case isFaultOfFile(openErr):
 		d.omit(protocol.WarningFileOmitted, name)
 		return nil
-	} else if openErr != nil {
+	case openErr != nil:
 		return openErr
 	}
+
 	defer func() { _ = f.Close() }() // read-only
-	return d.out.Add(name, d.copyVerified(f))
+	return d.out.Add(name, copyVerified(file, f))
 }
 
 // addTasks writes the tasks that the person may browse. Only their own have a history and files.
@@ -381,12 +380,11 @@ func (d *dataWriter) addTasks(ctx context.Context) error {
 func taskFiles(t task.Task) (files []storedFile) {
 	for _, step := range append(slices.Clone(t.Steps), t.Result) {
 		for _, f := range step.Files {
-			if !slices.ContainsFunc(files, func(old storedFile) bool { return old.hash == f.Hash }) {
+			if !slices.ContainsFunc(files, func(old storedFile) bool { return old.Hash == f.Hash }) {
 				files = append(files, storedFile{
-					folder:   "files",
-					name:     fmt.Sprintf("%s/%02d_%s", t.ID, len(files)+1, nameWithoutExtension(f.Name)),
-					hash:     f.Hash,
-					hasRules: false,
+					folder:  "files",
+					name:    fmt.Sprintf("%s/%02d_%s", t.ID, len(files)+1, nameWithoutExtension(f.Name)),
+					FileRef: protocol.FileRef{Task: t.ID, Hash: f.Hash},
 				})
 			}
 		}

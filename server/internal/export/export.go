@@ -13,8 +13,8 @@ import (
 	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/server/internal/export/bundle"
 	"phonghop/server/internal/files/annotate"
-	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/files/pdfjoin"
 	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/officialdocs/signing"
@@ -39,13 +39,13 @@ type Job struct {
 	Now     time.Time       // in the room's time zone
 	Program string          // name and version
 
-	Registry     *engine.Registry
-	Documents    *document.Service
-	Confidential *confidential.Service
-	Notebooks    *privatenotes.Service
-	Ballots      *ballotbox.Service
-	Worker       Worker
-	Approvals    *Approvals
+	Registry  *engine.Registry
+	Documents document.Processor
+	Gate      *gate.Gate
+	Notebooks *privatenotes.Service
+	Ballots   *ballotbox.Service
+	Worker    Worker
+	Approvals *Approvals
 	// Record returns the data for generated documents, including what the person may not see.
 	Record func(ctx context.Context) (generator.MeetingData, error)
 	// Strokes returns the person's private annotations on a file.
@@ -158,10 +158,25 @@ func (j *Job) includesItem(s meeting.State, id meeting.ItemID) bool {
 	return s.MaySeeItem(j.Person.ID, id) && (j.Restricted || !s.Items[id].Restricted)
 }
 
-// checkStillReadable fails if the person has lost access to a file since the export started.
-func (j *Job) checkStillReadable(ctx context.Context, item meeting.ItemID, hash string) error {
-	_, ok, err := j.Registry.FileAccess().MayReadFile(ctx, string(j.Person.ID), j.Meeting, string(item), hash)
-	if err == nil && !ok {
+// request asks the gate for a file of the meeting, which the person saves with the export.
+func (j *Job) request(item meeting.ItemID, hash string, form gate.Form) gate.Request {
+	return gate.Request{
+		FileRef: protocol.FileRef{Meeting: j.Meeting, Item: item, Hash: hash},
+		To:      gate.Recipient{Person: j.Person, Device: j.Device},
+		Form:    form,
+		IsSaved: true,
+	}
+}
+
+// isWithheld reports whether the gate has refused a file because of its handling rules.
+func isWithheld(err error) bool {
+	refusal, ok := errors.AsType[*meeting.Refusal](err)
+	return ok && refusal.Code != meeting.NotFound
+}
+
+// asChangeSinceStart reports the gate's refusal of a file that was allowed when the export listed it.
+func asChangeSinceStart(err error) error {
+	if _, isRefused := errors.AsType[*meeting.Refusal](err); isRefused {
 		return refuse(meeting.ChangedSinceRead, "document")
 	}
 	return err
@@ -175,23 +190,29 @@ func isFaultOfFile(err error) bool {
 
 // copyVerified returns a function that copies a file and fails if it no longer has its hash. The store checks a file
 // only once a day.
-func (j *Job) copyVerified(f *document.File) func(io.Writer) error {
+func copyVerified(file gate.File, f *document.File) func(io.Writer) error {
 	return func(w io.Writer) error {
 		sum := sha256.New()
 		hash := f.ETag[1 : len(f.ETag)-1]
 		if _, err := io.Copy(io.MultiWriter(w, sum), f); err != nil || hex.EncodeToString(sum.Sum(nil)) == hash {
 			return err
 		}
-		j.Documents.Reverify(hash)
+		file.ReportDamaged(hash)
 		return document.Refuse(document.CodeDamaged, "%s", hash)
 	}
 }
 
 // openFile opens a stored file for the export.
-func (j *Job) openFile(ctx context.Context, hash, name string) (*document.File, error) {
-	f, err := j.Documents.Open(ctx, hash)
-	if err == nil && j.OnFile != nil {
-		j.OnFile(hash, name)
+func (j *Job) openFile(ctx context.Context, file gate.File, name string) (*document.File, error) {
+	f, err := file.Open(ctx)
+	if err == nil {
+		j.reportFile(file, name)
 	}
 	return f, err
+}
+
+func (j *Job) reportFile(file gate.File, name string) {
+	if j.OnFile != nil {
+		j.OnFile(file.Hash, name)
+	}
 }

@@ -2,7 +2,9 @@ package export
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -10,8 +12,8 @@ import (
 	"slices"
 
 	"phonghop/server/internal/files/annotate"
-	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/files/pdfjoin"
 	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/shared/domain/meeting"
@@ -141,44 +143,43 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 		footer = "HẠN CHẾ · " + footer
 	}
 
-	request := p.copyRequest(item.ID, version.Hash)
-	request.HasRules = d.Handling.IsConfidential()
-
-	rules, err := p.Confidential.Check(request)
-	if err != nil {
+	file, err := p.Gate.Open(ctx, p.request(item.ID, version.Hash, gate.FormCopy))
+	if isWithheld(err) {
 		p.Warn(protocol.WarningConfidentialOmitted, d.Title)
 		p.addEntry(generator.PackEntry{Title: "Tài liệu " + label, Note: "tài liệu bảo mật, không đưa vào tập này", Level: level}, 0)
-		return nil //nolint:nilerr // the rules forbid a copy, and the pack says so
+		return nil
 	}
 
-	section, strokes, err := p.copyDocument(ctx, item.ID, d.Title, version, rules, footer)
+	var section pdfjoin.Section
+	var strokes []annotate.Stroke
+	if err == nil {
+		section, strokes, err = p.copyDocument(ctx, item.ID, d.Title, file, footer)
+	}
+
 	if isFaultOfFile(err) {
 		p.Warn(protocol.WarningFileOmitted, d.Title)
 		entry.Note = "không đưa được vào tập này, cần in riêng"
-		if p.Documents.CheckNotErased(version.Hash) != nil {
+		if errors.Is(err, &document.Refusal{Code: document.CodeErased}) {
 			entry.Note = "tệp đã bị xóa vĩnh viễn"
 		}
 		p.addEntry(entry, 0)
 		return nil
 	} else if err != nil {
-		return err
+		return asChangeSinceStart(err)
 	}
 
 	section.LabelPrefix = label + ": "
 	p.sections = append(p.sections, section)
 	p.addEntry(entry, section.FirstPage)
 
-	if rules.IsConfidential() {
-		return nil // the outline is part of the text
-	}
-
-	record, err := p.Documents.Document(ctx, version.Hash)
-	if err != nil {
-		return err
+	record, recordErr := file.Record(ctx)
+	outline, outlineErr := file.Outline(ctx)
+	if err := cmp.Or(recordErr, outlineErr); err != nil {
+		return asChangeSinceStart(err)
 	}
 
 	offsets := pageOffsets(record.Info.PageSizes, strokes)
-	for _, o := range p.Documents.Outline(ctx, record).Entries {
+	for _, o := range outline.Entries {
 		if o.Page >= 1 && o.Page <= len(offsets) && offsets[o.Page-1] < section.Pages {
 			p.bookmarks = append(p.bookmarks, pdfjoin.Bookmark{
 				Title: o.Title,
@@ -200,48 +201,28 @@ func pageOffsets(sizes []document.Size, strokes []annotate.Stroke) []int {
 	return offsets
 }
 
-func (p *packWriter) copyRequest(item meeting.ItemID, hash string) confidential.Request {
-	return confidential.Request{Meeting: p.Meeting, Item: item, Hash: hash, Form: confidential.FormCopy}
-}
-
-// writeMarkedCopy writes the watermarked pages of a confidential file, and returns their path.
-func (p *packWriter) writeMarkedCopy(ctx context.Context, item meeting.ItemID, hash string) (string, error) {
-	if err := p.Confidential.RecordDelivery(ctx, p.copyRequest(item, hash), p.Person, p.Device); err != nil {
-		return "", err
-	}
-	path := filepath.Join(p.folder, "marked.pdf")
-	return path, p.Confidential.WriteMarkedCopy(ctx, path, hash, p.Person.Name)
-}
-
-func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, title string, version meeting.Version,
-	rules meeting.Handling, footer string,
+func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, title string, source gate.File, footer string,
 ) (section pdfjoin.Section, written []annotate.Stroke, err error) {
 	const temporaryCopies = 3 // annotated, saved by pdfium, and the fragment
-	hash := version.Hash
-	if err := p.checkStillReadable(ctx, item, hash); err != nil {
+	record, err := source.Record(ctx)
+	if err != nil {
+		return section, nil, err
+	}
+	if err := document.CheckTempSpace(p.folder, temporaryCopies*record.SizeBytes); err != nil {
 		return section, nil, err
 	}
 
-	f, err := p.openFile(ctx, hash, version.Name)
+	f, err := source.OpenCopy(ctx, filepath.Join(p.folder, "marked.pdf"))
 	if err != nil {
 		return section, nil, err
 	}
 	defer func() { _ = f.Close() }() // read-only
 
-	if err := document.CheckTempSpace(p.folder, temporaryCopies*f.SizeBytes); err != nil {
-		return section, nil, err
-	}
-
+	p.reportFile(source, source.Name)
 	file := f.Name()
-	if rules.IsConfidential() {
-		if file, err = p.writeMarkedCopy(ctx, item, hash); err != nil {
-			return section, nil, err
-		}
-	}
-
 	if p.Notes {
 		annotated := filepath.Join(p.folder, "annotated.pdf")
-		strokes, err := p.Strokes(ctx, item, hash)
+		strokes, err := p.Strokes(ctx, item, source.Hash)
 		if err == nil && len(strokes) > 0 {
 			if err = p.Worker.Annotate(ctx, file, annotated, strokes); err == nil {
 				file = annotated

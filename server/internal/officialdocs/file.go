@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/faircopy"
 	"phonghop/server/internal/officialdocs/pades"
@@ -82,13 +84,9 @@ func (s *Service) storeFilledTemplate(ctx context.Context, t officialText) (stri
 	return stored.Hash, err
 }
 
-// readOwnText analyses a stored file. It refuses a confidential one, because a copy would have no handling rules.
+// readOwnText analyses a stored file. The gate refuses a confidential one.
 func (s *Service) readOwnText(ctx context.Context, t officialText, hash string) (*faircopy.Text, error) {
-	if s.Registry.Confidential().IsConfidential(hash) {
-		return nil, errConfidential
-	}
-
-	stored, err := s.Documents.Document(ctx, hash)
+	file, stored, err := s.openWithRecord(ctx, hash)
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +94,7 @@ func (s *Service) readOwnText(ctx context.Context, t officialText, hash string) 
 	pages := make([]faircopy.Page, stored.Info.PageCount())
 	for n := range pages {
 		pages[n].Size = stored.Info.PageSizes[n]
-		if pages[n].Text, err = s.Documents.Text(ctx, hash, n+1); err != nil {
+		if pages[n].Text, err = file.Text(ctx, n+1); err != nil {
 			return nil, err
 		}
 	}
@@ -148,15 +146,15 @@ func (s *Service) storeFairCopy(
 }
 
 func (s *Service) storeWithOverlays(ctx context.Context, hash string, overlays []pades.Overlay) (file official.File, err error) {
-	source, err := s.Documents.Document(ctx, hash)
+	source, record, err := s.openWithRecord(ctx, hash)
 	if err != nil {
 		return file, err
 	}
-	if len(source.Info.Signatures) > 0 || source.SizeBytes > protocol.MaxOwnText { // an overlay would break a signature
+	if len(record.Info.Signatures) > 0 || record.SizeBytes > protocol.MaxOwnText { // an overlay would break a signature
 		return file, &faircopy.Refusal{Code: protocol.CodeTextUnusable}
 	}
 
-	content, err := s.readFile(ctx, hash)
+	content, err := readAll(ctx, source)
 	if err != nil {
 		return file, err
 	}
@@ -166,7 +164,7 @@ func (s *Service) storeWithOverlays(ctx context.Context, hash string, overlays [
 		return file, err
 	}
 
-	stored, err := s.Documents.Upload(ctx, "official.pdf", bytes.NewReader(content))
+	stored, err := source.StoreDerived(ctx, gate.FairCopy, "official.pdf", bytes.NewReader(content))
 	return official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, err
 }
 
@@ -194,7 +192,7 @@ func (s *Service) addDraftFacts(ctx context.Context, o openedDocument, status *p
 
 	if t, err := s.buildText(ctx, o); err == nil {
 		if own, err := s.readOwnText(ctx, t, t.source.Hash); err == nil {
-			source, err := s.Documents.Document(ctx, t.source.Hash)
+			_, source, err := s.openWithRecord(ctx, t.source.Hash)
 			status.Blanks = own.Blanks()
 			status.Source = source.Describe()
 			return err
@@ -249,7 +247,24 @@ func (s *Service) omittedAssignees(ctx context.Context, o openedDocument) (names
 }
 
 func (s *Service) readFile(ctx context.Context, hash string) ([]byte, error) {
-	f, err := s.Documents.Open(ctx, hash)
+	file, err := s.Gate.OpenOrdinary(ctx, hash)
+	if err != nil {
+		return nil, err
+	}
+	return readAll(ctx, file)
+}
+
+func (s *Service) openWithRecord(ctx context.Context, hash string) (gate.File, document.Record, error) {
+	file, err := s.Gate.OpenOrdinary(ctx, hash)
+	if err != nil {
+		return file, document.Record{}, err
+	}
+	record, err := file.Record(ctx)
+	return file, record, err
+}
+
+func readAll(ctx context.Context, file gate.File) ([]byte, error) {
+	f, err := file.Open(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -42,14 +42,8 @@ func (s *Service) DraftPage(ctx context.Context, caller meeting.PersonID, id ID,
 // draftPDF returns the own or adopted file, or else the generated text. It refuses a confidential file, because its pages
 // would have no watermark.
 func (s *Service) draftPDF(ctx context.Context, t officialText) ([]byte, error) {
-	switch {
-	case t.source.Hash == "": // there is no uploaded text, so the PDF is generated below
-	case s.Registry.Confidential().IsConfidential(t.source.Hash), s.Registry.Confidential().IsConfidential(t.adopted.Hash):
-		return nil, errConfidential
-	case t.source.Bytes > protocol.MaxOwnText:
-		return nil, refuse(protocol.CodeTextUnusable, "")
-	default:
-		return s.readFile(ctx, t.source.Hash)
+	if t.source.Hash != "" {
+		return s.ownTextPDF(ctx, t)
 	}
 
 	t, err := s.withStatistics(ctx, t)
@@ -60,4 +54,20 @@ func (s *Service) draftPDF(ctx context.Context, t officialText) ([]byte, error) 
 	var out bytes.Buffer
 	_, err = t.PDFForSigning(&out)
 	return out.Bytes(), err
+}
+
+func (s *Service) ownTextPDF(ctx context.Context, t officialText) ([]byte, error) {
+	file, err := s.Gate.OpenOrdinary(ctx, t.source.Hash)
+	if err == nil && t.adopted.Hash != "" { // it has the same words
+		_, err = s.Gate.OpenOrdinary(ctx, t.adopted.Hash)
+	}
+
+	switch {
+	case err != nil:
+		return nil, err
+	case t.source.Bytes > protocol.MaxOwnText:
+		return nil, refuse(protocol.CodeTextUnusable, "")
+	}
+
+	return readAll(ctx, file)
 }

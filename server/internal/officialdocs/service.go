@@ -12,6 +12,7 @@ import (
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/officialdocs/signing"
@@ -26,7 +27,8 @@ import (
 // Config holds a Service's dependencies. All fields are required.
 type Config struct {
 	Registry   *engine.Registry
-	Documents  *document.Service
+	Documents  document.Processor
+	Gate       *gate.Gate
 	Worker     signing.Worker
 	KV         kvstore.Store
 	Mail       *mailqueue.Service
@@ -66,7 +68,7 @@ type Service struct {
 func New(c Config) *Service {
 	s := &Service{
 		Config:           c,
-		distribution:     distribution.Service{Registry: c.Registry, Documents: c.Documents, Mail: c.Mail},
+		distribution:     distribution.Service{Registry: c.Registry, Gate: c.Gate, Mail: c.Mail},
 		attemptByPerson:  map[meeting.PersonID]*signingAttempt{},
 		proposedBySender: map[meeting.PersonID]roster.Certificate{},
 	}
@@ -95,9 +97,8 @@ func refuse(code meeting.Code, what string) error { return &meeting.Refusal{Code
 func invalid(field string) error { return refuse(meeting.Invalid, field) }
 
 var (
-	errNotFound     = refuse(meeting.NotFound, "")
-	errNotAllowed   = refuse(meeting.NotAllowed, "")
-	errConfidential = refuse(meeting.ConfidentialElsewhere, "document")
+	errNotFound   = refuse(meeting.NotFound, "")
+	errNotAllowed = refuse(meeting.NotAllowed, "")
 )
 
 func (s *Service) isRoomSecretary(person meeting.PersonID) bool {

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/files/signature"
 	"phonghop/server/internal/files/signature/trust"
 	"phonghop/server/internal/officialdocs/signing"
@@ -91,7 +92,7 @@ func reportChangeAsOutdated(err error) error {
 }
 
 // newAttempt checks that the caller may sign the target now.
-func (s *Service) newAttempt(o openedDocument, target protocol.SigningTarget) (*signingAttempt, error) {
+func (s *Service) newAttempt(ctx context.Context, o openedDocument, target protocol.SigningTarget) (*signingAttempt, error) {
 	version, _ := o.document.Version(target.Version)
 	a := &signingAttempt{
 		SigningTarget: target,
@@ -101,22 +102,20 @@ func (s *Service) newAttempt(o openedDocument, target protocol.SigningTarget) (*
 		expires:       s.Now().Add(protocol.SigningTimeout),
 	}
 
-	return a, s.checkAttempt(o, a)
+	return a, s.checkAttempt(ctx, o, a)
 }
 
 // checkAttempt reports whether the attempt can still succeed.
-func (s *Service) checkAttempt(o openedDocument, a *signingAttempt) error {
+func (s *Service) checkAttempt(ctx context.Context, o openedDocument, a *signingAttempt) error {
 	if version, _ := o.document.Version(a.Version); version.State == official.Cancelled {
 		return errSigningOutdated
 	}
 	if err := s.checkCommand(o, a.command(official.Signature{Role: a.Role})); err != nil {
 		return err
 	}
-	if s.Registry.Confidential().IsConfidential(a.Hash) { // SignService gets the file, and a signed copy would have no rules
-		return errConfidential
-	}
 
-	return nil
+	_, err := s.Gate.OpenOrdinary(ctx, a.Hash) // SignService gets the file
+	return err
 }
 
 func (a *signingAttempt) command(signatures ...official.Signature) meeting.SignOfficial {
@@ -130,11 +129,16 @@ func (s *Service) recordSignedFile(ctx context.Context, o openedDocument, a *sig
 	if slices.ContainsFunc(version.Revisions, func(r official.Revision) bool { return r.File.Hash == hash }) {
 		return hash, nil
 	}
-	if err := s.checkAttempt(o, a); err != nil {
+	if err := s.checkAttempt(ctx, o, a); err != nil {
 		return "", err
 	}
 
-	current, err := s.readFile(ctx, a.Hash)
+	source, err := s.Gate.OpenOrdinary(ctx, a.Hash)
+	if err != nil {
+		return "", err
+	}
+
+	current, err := readAll(ctx, source)
 	if err != nil {
 		return "", err
 	}
@@ -162,7 +166,7 @@ func (s *Service) recordSignedFile(ctx context.Context, o openedDocument, a *sig
 	if err := s.checkCommand(o, cmd); err != nil { // stored files are never deleted, so check before storing
 		return "", err
 	}
-	if _, err := s.Documents.Upload(ctx, "signed.pdf", bytes.NewReader(signed)); err != nil {
+	if _, err := source.StoreDerived(ctx, gate.SignedRevision, "signed.pdf", bytes.NewReader(signed)); err != nil {
 		return "", err
 	}
 	if cmd.File, err = s.storedFile(ctx, hash); err != nil {
@@ -239,7 +243,7 @@ func (s *Service) BeginSigning(
 		return out, err
 	}
 
-	a, err := s.newAttempt(o, body.SigningTarget)
+	a, err := s.newAttempt(ctx, o, body.SigningTarget)
 	if err != nil {
 		return out, err
 	}

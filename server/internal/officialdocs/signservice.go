@@ -28,7 +28,7 @@ func (s *Service) CreateSignServiceURLs(
 		return out, err
 	}
 
-	a, err := s.newAttempt(o, target)
+	a, err := s.newAttempt(ctx, o, target)
 	if err != nil {
 		return out, err
 	}
@@ -76,7 +76,7 @@ func (s *Service) SignServiceDownload(ctx context.Context, token string) (name s
 	if err != nil {
 		return "", nil, err
 	}
-	if err := s.checkAttempt(o, a); err != nil {
+	if err := s.checkAttempt(ctx, o, a); err != nil {
 		return "", nil, err
 	}
 

@@ -196,8 +196,8 @@ func (s *Service) AttachScan(ctx context.Context, caller meeting.PersonID, id ID
 }
 
 func (s *Service) storedFile(ctx context.Context, hash string) (official.File, error) {
-	record, err := s.Documents.Document(ctx, hash)
-	return official.File{Hash: hash, Pages: record.Info.PageCount(), Bytes: record.SizeBytes}, err
+	pages, bytes, err := s.Documents.Size(ctx, hash)
+	return official.File{Hash: hash, Pages: pages, Bytes: bytes}, err
 }
 
 // canMail is false for the invitation to a meeting that is over, which may still be issued for the archive.

@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"phonghop/server/internal/admission"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/files/signature/trust"
 	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/shared/domain/meeting"
@@ -98,24 +99,26 @@ func (s *Service) Extend(ctx context.Context, x *signing.Extender, meetingID str
 	if _, err := meeting.Decide(state, meeting.Actor{Person: by, IsServer: true}, cmd, s.Registry.Now()); err != nil {
 		return file, result, err
 	}
-	if s.Registry.Confidential().IsConfidential(file.Hash) { // a longer copy has no rules until it is recorded
-		return file, result, errConfidential
+
+	source, err := s.Gate.OpenOrdinary(ctx, file.Hash)
+	if err != nil {
+		return file, result, err
 	}
 
-	signatures, err := s.Documents.Signatures(ctx, file.Hash)
+	signatures, err := source.Signatures(ctx)
 	if err != nil {
 		return file, result, err
 	}
 
 	old := signing.Extension{Timestamp: v.Extension.Timestamp, Complete: v.Extension.Complete}
-	if old.File, err = s.readFile(ctx, file.Hash); err != nil {
+	if old.File, err = readAll(ctx, source); err != nil {
 		return file, result, err
 	}
 	if result, err = x.Extend(ctx, old, signatures); err != nil || len(result.File) == len(old.File) {
 		return file, result, err
 	}
 
-	stored, err := s.Documents.Upload(ctx, "extended.pdf", bytes.NewReader(result.File))
+	stored, err := source.StoreDerived(ctx, gate.SignedRevision, "extended.pdf", bytes.NewReader(result.File))
 	if err != nil {
 		return file, result, err
 	}

@@ -34,6 +34,6 @@ func TestChangesNeedTheTextOfBothVersions(t *testing.T) { // [H22b]
 	expectRefused(closed, protocol.CodeNotFound)
 	secretary.makeConfidential(first, meeting.Handling{NoDownload: true})
 	expectRefused(first, string(meeting.ConfidentialElsewhere))
-	r.Services().Documents.MarkErased(first)
+	secretary.erase(first, 2)
 	expectRefused(first, "document_erased")
 }

@@ -3,12 +3,13 @@ package web_test
 import (
 	"bytes"
 	"image"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"phonghop/server/internal/export"
-	"phonghop/server/internal/files/confidential"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -93,7 +94,7 @@ func TestRunningExportOmitsARemovedConfidentialDocument(t *testing.T) { // [A22]
 		Now:           r.Now(),
 		Registry:      s.Registry,
 		Documents:     s.Documents,
-		Confidential:  s.Confidential,
+		Gate:          s.Gate,
 		Notebooks:     s.Notes,
 		Progress:      func(float64) error { return nil },
 		Warn:          func(_, _ string) {},
@@ -156,25 +157,29 @@ func TestPagesOfASecretHaveItsRegisterNumber(t *testing.T) { // [A27]
 	}
 }
 
-// The room's rules and a meeting's state are read at different moments.
-func TestFileIsRefusedWhileItsRulesAreNotIndexed(t *testing.T) { // [A20]
+// An export holds a file for minutes.
+func TestOpenedFileGivesNothingAfterItsStateHasChanged(t *testing.T) { // [A20]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
-	hash := secretary.attachMarked(meeting.Handling{NoDownload: true})
+	ref := protocol.FileRef{Meeting: testMeetingID, Item: "open", Hash: secretary.attachMarked(meeting.Handling{})}
+	reader := gate.Recipient{Person: r.Services().Registry.Roster().State().People[servertest.Delegate]}
 
-	found, _, err := r.Services().Registry.FileAccess().FindFile(t.Context(), servertest.Delegate, testMeetingID, "open", hash)
-	if err != nil {
-		t.Fatal(err)
-	}
+	removal := meeting.RemoveDocument{Item: "open", Document: "d3"}
+	for _, change := range []meeting.Command{setRules(meeting.Handling{Watermark: true}), removal} {
+		file, err := r.Services().Gate.Open(t.Context(), gate.Request{FileRef: ref, To: reader, Form: gate.FormPages})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := file.Text(t.Context(), 1); (err != nil) != file.IsWatermarked() {
+			t.Errorf("the text under the rules %+v: %v", file.Rules, err)
+		}
 
-	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
-	_, err = r.Services().Confidential.Check(confidential.Request{
-		Meeting:  testMeetingID,
-		Item:     "open",
-		Hash:     hash,
-		HasRules: found.HasRules,
-	})
-	if err == nil {
-		t.Error("a request that began before the removal gets the file")
+		secretary.runCommand(testMeetingID, change)
+		_, pageErr := file.Page(t.Context(), 1, 200)
+		_, textErr := file.Text(t.Context(), 1)
+		_, copyErr := file.OpenCopy(t.Context(), filepath.Join(t.TempDir(), "copy.pdf"))
+		if pageErr == nil || textErr == nil || copyErr == nil {
+			t.Errorf("after %s: page %v, text %v, copy %v", change.Kind(), pageErr, textErr, copyErr)
+		}
 	}
 }

@@ -349,10 +349,12 @@ func TestRecallIsConfirmedPerDevice(t *testing.T) { // [A24] [A25]
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 
 	confirm := func(d *testDevice) (recalled []string) {
-		var list protocol.Meetings
-		d.callJSON("GET", "/v1/meetings", nil, &list)
-		d.callJSON("POST", "/v1/recalls/confirmations", protocol.RecallConfirmation{Hashes: []string{hash}}, nil)
-		return list.Recalled
+		for _, c := range d.fileStates(protocol.FileStatesRequest{}).Delete {
+			recalled = append(recalled, c.Hash)
+		}
+		marked := protocol.FileCopy{FileRef: protocol.FileRef{Meeting: testMeetingID, Item: "open", Hash: hash}, Watermarked: true}
+		d.callJSON("POST", "/v1/recalls/confirmations", protocol.RecallConfirmation{Deleted: []protocol.FileCopy{marked}}, nil)
+		return recalled
 	}
 
 	chair.fetch(page)
@@ -365,7 +367,7 @@ func TestRecallIsConfirmedPerDevice(t *testing.T) { // [A24] [A25]
 	chair.runCommand(testMeetingID, meeting.Close{})
 	r.Stop()
 	r.Start()
-	delegate.expectError("GET", page, nil, 403, protocol.CodeRecalled)
+	delegate.expectError("GET", page, nil, 403, string(meeting.Recalled))
 	if first, second := confirm(delegate), confirm(delegate); !slices.Equal(first, []string{hash}) || len(second) > 0 {
 		t.Errorf("recalled %v, and after the confirmation %v", first, second)
 	}

@@ -237,7 +237,7 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 			t.Errorf("%s, the marker is in %q", when, found)
 		}
 
-		if !strings.Contains(served["streams"], `"erased_files":{"`+hash) ||
+		if !r.Services().Registry.Roster().State().ErasedFiles[hash] ||
 			!strings.Contains(served["audit log"], "Tải nhầm") ||
 			len(d.search("report", "").Hits) == 0 {
 			t.Errorf("%s, the erasure is not in the logs, or another file is not found", when)

@@ -60,7 +60,13 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Now:            c.Now,
 	}).Register(router)
 
-	(&api.AuditHandler{Trail: trail, Forwarding: c.AuditForwarding, Translator: responder.Translator, Now: c.Now}).Register(router)
+	(&api.AuditHandler{
+		Trail:      trail,
+		Gate:       c.Gate,
+		Forwarding: c.AuditForwarding,
+		Translator: responder.Translator,
+		Now:        c.Now,
+	}).Register(router)
 	c.Mail.OnQueued(func(ctx context.Context, m mailqueue.Mailing) {
 		trail.RecordMailing(ctx, m)
 		if c.Restore.HoldsMail() {
@@ -70,29 +76,29 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 
 	approvals := &export.Approvals{Registry: c.Registry, KV: c.KV, AuditLog: auth.AuditLog}
 	(&api.MeetingHandler{
-		Approvals:    approvals,
-		AuditLog:     c.AuditLog,
-		Registry:     c.Registry,
-		Accounts:     c.Accounts,
-		Ballots:      c.Ballots,
-		Confidential: c.Confidential,
-		Directory:    c.Directory,
-		Alerts:       c.Alerts,
-		Mail:         c.Mail,
-		Restore:      c.Restore,
+		Approvals: approvals,
+		AuditLog:  c.AuditLog,
+		Registry:  c.Registry,
+		Accounts:  c.Accounts,
+		Ballots:   c.Ballots,
+		Gate:      c.Gate,
+		Directory: c.Directory,
+		Alerts:    c.Alerts,
+		Mail:      c.Mail,
+		Restore:   c.Restore,
 	}).Register(router)
 
 	documents := &api.DocumentHandler{
-		Auth:         auth,
-		Audit:        trail,
-		Registry:     c.Registry,
-		Documents:    c.Documents,
-		Confidential: c.Confidential,
-		Notes:        c.Notes,
-		Annotator:    c.Annotator,
-		Admission:    c.Admission,
-		Log:          c.Log,
-		Now:          c.Now,
+		Auth:      auth,
+		Audit:     trail,
+		Registry:  c.Registry,
+		Documents: c.Documents,
+		Gate:      c.Gate,
+		Notes:     c.Notes,
+		Annotator: c.Annotator,
+		Admission: c.Admission,
+		Log:       c.Log,
+		Now:       c.Now,
 	}
 
 	documents.Register(router)
@@ -108,7 +114,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	(&api.ClockHandler{Clock: c.Registry.Clock(), AuditLog: c.AuditLog}).Register(router)
 	(&api.ErasureHandler{Service: c.Erasure, Admission: c.Admission}).Register(router)
 	(&api.IntegrationHandler{
-		Service:   &integration.Service{Registry: c.Registry, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
+		Service:   &integration.Service{Registry: c.Registry, Gate: c.Gate, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
 		Keys:      c.APIKeys,
 		Webhooks:  c.Webhooks,
 		Documents: documents,
@@ -153,7 +159,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 
 	(&pages.Handler{
 		Identity:          c.Identity,
-		Confidential:      c.Confidential,
+		Gate:              c.Gate,
 		Responder:         responder,
 		Auth:              auth,
 		Audit:             trail,

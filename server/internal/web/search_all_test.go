@@ -89,6 +89,7 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 		Number:   "1",
 		Title:    "Báo cáo",
 		Document: "d1",
+		Hash:     open,
 		Version:  1,
 		Page:     7,
 		Match:    "report 7",

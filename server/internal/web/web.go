@@ -20,9 +20,9 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/engine/privatenotes"
-	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/erasure"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/officialdocs"
@@ -47,7 +47,7 @@ type Config struct {
 	AuditLog  *audit.Log
 	Approvals *deviceapproval.List
 	KV        kvstore.Store
-	Documents *document.Service
+	Documents document.Processor
 	Ballots   *ballotbox.Service // nil disables secret votes
 	Notes     *privatenotes.Service
 	Mail      *mailqueue.Service
@@ -61,8 +61,8 @@ type Config struct {
 	// Installers holds the native clients that the join page offers.
 	Installers *installers.Store
 
-	// Confidential enforces the rules of confidential documents.
-	Confidential *confidential.Service
+	// Gate is the way to the content of the documents.
+	Gate *gate.Gate
 	// OfficialDocs generates, signs and issues official documents, and sends invitations.
 	OfficialDocs *officialdocs.Service
 	// Statistics computes the figures of meetings.

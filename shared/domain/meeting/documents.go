@@ -564,19 +564,24 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 			d.Versions = append(slices.Clip(d.Versions), v)
 		})
 
+		if doc, _ := c.Document(b.Document); doc.Handling.IsConfidential() {
+			c = c.withoutRemovedFiles(func(f RemovedFile) bool { return f.Hash == b.Hash })
+		}
 		return c.withSecretsRegistered(b.Document, b.Secret, e), ok
 	case DocumentHandlingSet:
-		c, ok := c.withDocument(b.Document, func(d *Document) { d.Handling = b.Handling })
-		return c.withSecretsRegistered(b.Document, b.Secret, e), ok
+		_, exists := c.Document(b.Document)
+		return c.applyHandling(b, e), exists || len(c.RemovedFiles) > 0
 	case DocumentRetitled:
 		return c.withDocument(b.Document, func(d *Document) { d.Title, d.Kind = b.Title, b.Type })
 	case DocumentMoved:
 		return c.moveDocument(b)
 	case DocumentRemoved:
-		if _, ok := c.Document(b.Document); !ok {
+		doc, ok := c.Document(b.Document)
+		if !ok {
 			return c, false
 		}
 		c.Documents = slices.DeleteFunc(slices.Clone(c.Documents), func(d Document) bool { return d.ID == b.Document })
+		c = c.withRulesKept(doc)
 		if c.Shown.Document == b.Document {
 			c.Shown = PageRef{}
 		}

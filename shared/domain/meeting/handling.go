@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"time"
 )
@@ -82,6 +83,99 @@ func (s State) IsRecalled(item ItemID, h Handling) bool {
 	}
 }
 
+// RemovedFile is a version of a confidential document that was removed from its item. The rules go on protecting the file
+// until a secretary lifts them. It has no title, because the item's readers may never have seen the document.
+type RemovedFile struct {
+	Document DocumentID `json:"document"`
+	Hash     string     `json:"hash"`
+	By       PersonID   `json:"by"` // who added it
+	At       time.Time  `json:"at"` // and when
+	Handling Handling   `json:"handling"`
+}
+
+// ConfidentialFile is a version of a document that has handling rules.
+type ConfidentialFile struct {
+	Document DocumentID
+	Hash     string
+	By       PersonID  // who added it
+	At       time.Time // and when
+	FileState
+	// IsRemoved is true if the document or its item was removed, or the draft was discarded. The file then counts as recalled.
+	IsRemoved bool
+}
+
+// ConfidentialFiles yields the files to which an item gives rules, also after the item was removed. A file may occur several
+// times. See SPEC [A24].
+func (s State) ConfidentialFiles(item ItemID) iter.Seq[ConfidentialFile] {
+	return func(yield func(ConfidentialFile) bool) {
+		_, isOnAgenda := s.Items[item]
+		isItemRemoved := !isOnAgenda || s.IsDiscarded()
+		for _, d := range s.Contents[item].Documents {
+			if !d.Handling.IsConfidential() {
+				continue
+			}
+
+			state := FileState{Handling: d.Handling}
+			if isItemRemoved || s.IsRecalled(item, d.Handling) {
+				state.Withheld = Recalled
+			}
+			for _, v := range d.Versions {
+				if !yield(ConfidentialFile{Document: d.ID, Hash: v.Hash, By: v.By, At: v.At, FileState: state, IsRemoved: isItemRemoved}) {
+					return
+				}
+			}
+		}
+
+		for _, f := range s.Contents[item].RemovedFiles {
+			state := FileState{Handling: f.Handling, Withheld: Recalled}
+			if !yield(ConfidentialFile{Document: f.Document, Hash: f.Hash, By: f.By, At: f.At, FileState: state, IsRemoved: true}) {
+				return
+			}
+		}
+	}
+}
+
+// ManagesConfidentialFile reports whether a person is a secretary who sees the file's item. Of a removed item, whose audience is
+// no longer known, only the secretary who added the file counts.
+func (s State) ManagesConfidentialFile(who PersonID, item ItemID, f ConfidentialFile) bool {
+	_, isOnAgenda := s.Items[item]
+	return s.People[who].HasRole(Secretary) && (s.MaySeeItem(who, item) || (!isOnAgenda && f.By == who))
+}
+
+// withRulesKept records the rules of a document that has just been removed. A file that another confidential document of the
+// item still has stays readable, unless the removed one was recalled.
+func (c Content) withRulesKept(removed Document) Content {
+	for _, v := range removed.Versions {
+		staysOnAgenda := removed.Handling.Recall != RecallNow && slices.ContainsFunc(c.Documents, func(d Document) bool {
+			return d.Handling.IsConfidential() && d.HasFile(v.Hash)
+		})
+		if removed.Handling.IsConfidential() && !staysOnAgenda {
+			file := RemovedFile{Document: removed.ID, Hash: v.Hash, By: v.By, At: v.At, Handling: removed.Handling}
+			c.RemovedFiles = append(slices.Clip(c.RemovedFiles), file)
+		}
+	}
+	return c
+}
+
+// withoutRemovedFiles drops the kept rules that match.
+func (c Content) withoutRemovedFiles(matches func(RemovedFile) bool) Content {
+	c.RemovedFiles = append([]RemovedFile(nil), slices.DeleteFunc(slices.Clone(c.RemovedFiles), matches)...)
+	return c
+}
+
+// applyHandling replaces the rules of a document, and thereby those that the item has kept for its files. For a document that
+// was removed, it drops the kept rules.
+func (c Content) applyHandling(b DocumentHandlingSet, e Event) Content {
+	doc, exists := c.Document(b.Document)
+	if !exists {
+		return c.withoutRemovedFiles(func(f RemovedFile) bool { return f.Document == b.Document })
+	}
+
+	c, _ = c.withDocument(b.Document, func(d *Document) { d.Handling = b.Handling })
+	c = c.withoutRemovedFiles(func(f RemovedFile) bool { return doc.HasFile(f.Hash) })
+	return c.withSecretsRegistered(b.Document, b.Secret, e)
+}
+
 // SecretRecord is an entry in the register of state secrets: one graded file. It remains when the document is removed.
 type SecretRecord struct {
 	Title string    `json:"title"`
@@ -141,6 +235,38 @@ func (d *decision) setDocumentHandling(c SetDocumentHandling) error {
 	}
 
 	return d.changeHandling(c.Item, doc, c.Handling)
+}
+
+// LiftRecall ends the rules of a confidential document that was removed; see ConfidentialFile.IsRemoved. The server sends it for a
+// secretary, who may no longer be able to read the item's stream. The rules of a state secret never end. See SPEC [A24].
+type LiftRecall struct {
+	Item     ItemID     `json:"item"`
+	Document DocumentID `json:"document"`
+}
+
+// Kind implements Command.
+func (LiftRecall) Kind() string { return "document.lift_recall" }
+
+var _ = declare(command[LiftRecall]{byServer: (*decision).liftRecall, purposes: meetingsAndPolls})
+
+func (d *decision) liftRecall(c LiftRecall) error {
+	mayLift := false
+	for f := range d.state.ConfidentialFiles(c.Item) {
+		if f.Document != c.Document || !f.IsRemoved || !d.state.ManagesConfidentialFile(d.actor.Person, c.Item, f) {
+			continue
+		}
+		if f.Handling.Grade != "" {
+			return newRefusal(GradeIsFinal, "grade")
+		}
+		mayLift = true
+	}
+
+	if !mayLift {
+		return newRefusal(NotFound, "document")
+	}
+
+	d.emit(c.Item, DocumentHandlingSet{Document: c.Document})
+	return nil
 }
 
 // changeHandling validates a document's new rules, and emits an event if they differ from its present ones.

@@ -115,3 +115,64 @@ func TestRecallTimes(t *testing.T) { // [A24]
 		}
 	}
 }
+
+func TestRemovedDocumentKeepsItsRules(t *testing.T) { // [A24]
+	hash := fakeHash("c")
+	rules := meeting.Handling{Watermark: true}
+	attach := func(id meeting.DocumentID, rules meeting.Handling) meeting.Command {
+		return meeting.AttachDocument{Item: "alpha", Document: id, Hash: hash, Name: "c.pdf", Pages: 1, Bytes: 9, Handling: rules}
+	}
+	remove := meeting.RemoveDocument{Item: "alpha", Document: "x"}
+	marked := meeting.FileState{Handling: rules}
+	recalled := meeting.FileState{Handling: rules, Withheld: meeting.Recalled}
+
+	for name, c := range map[string]struct {
+		commands []meeting.Command
+		want     meeting.FileState
+	}{
+		"ordinary":                     {[]meeting.Command{attach("x", meeting.Handling{}), remove}, meeting.FileState{}},
+		"confidential":                 {[]meeting.Command{attach("x", rules), remove}, recalled},
+		"one of two copies":            {[]meeting.Command{attach("x", rules), attach("y", rules), remove}, marked},
+		"attached again with rules":    {[]meeting.Command{attach("x", rules), remove, attach("y", rules)}, marked},
+		"attached again without rules": {[]meeting.Command{attach("x", rules), remove, attach("y", meeting.Handling{})}, recalled},
+	} {
+		w := newOpenMeeting(t)
+		for _, command := range c.commands {
+			w.mustDo(t, secretary, command)
+		}
+		if got := w.state.FileState("alpha", hash); got != c.want {
+			t.Errorf("%s: %+v, want %+v", name, got, c.want)
+		}
+	}
+}
+
+func TestOnlyASecretaryLiftsARecallAndNeverThatOfASecret(t *testing.T) { // [A24]
+	for _, c := range []struct {
+		rules meeting.Handling
+		by    meeting.PersonID
+		want  meeting.Code
+	}{
+		{meeting.Handling{Recall: meeting.RecallNow}, secretary, ""},
+		{meeting.Handling{Recall: meeting.RecallNow}, chair, meeting.NotFound},
+		{meeting.Handling{Grade: meeting.GradeSecret}, secretary, meeting.GradeIsFinal},
+	} {
+		w := newOpenMeeting(t)
+		lift := func() meeting.Code {
+			actor := meeting.Actor{Person: c.by, IsServer: true}
+			_, err := meeting.Decide(w.state, actor, meeting.LiftRecall{Item: "alpha", Document: "annex"}, time.Now())
+			if r, ok := errors.AsType[*meeting.Refusal](err); ok {
+				return r.Code
+			}
+			return ""
+		}
+
+		w.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "annex", Handling: c.rules})
+		if got := lift(); got != meeting.NotFound {
+			t.Errorf("%+v: a document on the agenda: %q", c, got)
+		}
+		w.mustDo(t, secretary, meeting.RemoveDocument{Item: "alpha", Document: "annex"})
+		if got := lift(); got != c.want {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}

@@ -92,6 +92,9 @@ const (
 	GradeTooHigh          Code = "grade_too_high"         // a grade above GradeSecret
 	GradeIsFinal          Code = "grade_is_final"         // a grade cannot be removed
 	ConfidentialElsewhere Code = "confidential_elsewhere" // the file has stricter rules in another document
+	Recalled              Code = "recalled"
+	HeldAfterRestore      Code = "held_after_restore" // the room's backup is older than the file's rules or its erasure
+	DocumentErased        Code = "document_erased"
 )
 
 // Refusal is the error for a rejected command. A rejected command has no effect.

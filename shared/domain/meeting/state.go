@@ -80,6 +80,8 @@ type Content struct {
 	Official official.Documents `json:"official,omitempty"`
 	// Secrets is the item's part of the register of state secrets, oldest first.
 	Secrets []SecretRecord `json:"secrets,omitempty"`
+	// RemovedFiles holds the files of the removed confidential documents, until their rules are lifted.
+	RemovedFiles []RemovedFile `json:"removed_files,omitempty"`
 }
 
 // State is the state of a meeting, built from the events of its loaded streams. It is immutable: Apply never modifies
@@ -171,4 +173,4 @@ func (s State) Exists() bool { return s.Phase != "" }
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 29
+const ReducerVersion = 30

@@ -4,10 +4,10 @@ import (
 	"maps"
 )
 
-// MaxErasedFiles limits State.ErasedFiles, which every device receives.
+// MaxErasedFiles limits State.ErasedFiles.
 const MaxErasedFiles = 10_000
 
-// FileErased is the event that erases a file everywhere in the room. Devices delete their copies when they receive it.
+// FileErased is the event that erases a file everywhere in the room. Devices get it without its fields; see EventForDevices.
 type FileErased struct {
 	Hash string `json:"hash"`
 	// Original is the hash of the uploaded file that the PDF was converted from, if any. It is erased too.
@@ -40,6 +40,10 @@ func (c EraseFile) decide(s State, a Actor) ([]Event, error) {
 }
 
 func (e FileErased) apply(s State) State {
+	if e.Hash == "" {
+		return s
+	}
+
 	erased := map[string]bool{e.Hash: true}
 	if e.Original != "" {
 		erased[e.Original] = true
@@ -78,4 +82,21 @@ func (e FileRestored) apply(s State) State {
 	s.ErasedFiles = maps.Clone(s.ErasedFiles)
 	delete(s.ErasedFiles, e.Hash)
 	return s
+}
+
+// ForDevices returns the roster as devices get it. A device learns only the states of its own files (SPEC [A25]).
+func (s State) ForDevices() State {
+	s.ErasedFiles = nil
+	return s
+}
+
+// EventForDevices returns the form of an event that keeps the result of ForDevices current, and whether that form differs.
+func EventForDevices(e Event) (_ Event, isRedacted bool) {
+	switch e.(type) {
+	case FileErased:
+		return FileErased{}, true
+	case FileRestored:
+		return FileRestored{}, true
+	}
+	return e, false
 }

@@ -31,13 +31,12 @@ func checkOutsider(old, p Person, today org.Date) error {
 // (SPEC [U15]).
 func (s State) ForOutsider(person PersonID) State {
 	return State{
-		Name:        s.Name,
-		People:      map[PersonID]Person{person: s.People[person]},
-		Emblem:      s.Emblem,
-		Day:         s.Day,
-		Org:         org.State{Positions: s.Org.PositionsOf(person)},
-		ErasedFiles: s.ErasedFiles,
-		Profile:     s.Profile,
+		Name:    s.Name,
+		People:  map[PersonID]Person{person: s.People[person]},
+		Emblem:  s.Emblem,
+		Day:     s.Day,
+		Org:     org.State{Positions: s.Org.PositionsOf(person)},
+		Profile: s.Profile,
 	}
 }
 
@@ -45,10 +44,8 @@ func (s State) ForOutsider(person PersonID) State {
 // it. A new title is an exception: it arrives with the next snapshot.
 func EventForOutsider(e Event, person PersonID) Event {
 	switch e := e.(type) {
-	case RoomNamed, EmblemSet, ProfileSet, FileRestored:
+	case RoomNamed, EmblemSet, ProfileSet:
 		return e
-	case FileErased:
-		return FileErased{Hash: e.Hash, Original: e.Original}
 	case PersonSet:
 		if e.Person.ID == person {
 			return e

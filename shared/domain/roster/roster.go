@@ -86,7 +86,8 @@ type State struct {
 	Locked map[PersonID]bool `json:"locked,omitempty"`
 	// LockedByUnit has the PersonLocked.Unit of the locks that a unit's administrator has set.
 	LockedByUnit map[PersonID]org.UnitID `json:"locked_by_unit,omitempty"`
-	// ErasedFiles is the set of the hashes of erased files. They cannot be read, and an upload needs permission.
+	// ErasedFiles is the set of the hashes of erased files. They cannot be read, and an upload needs permission. Only the
+	// server has it; see ForDevices.
 	ErasedFiles map[string]bool `json:"erased_files,omitempty"`
 	// Halls are the office's own meeting rooms.
 	Halls map[HallID]Hall `json:"halls,omitempty"`

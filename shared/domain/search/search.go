@@ -4,6 +4,7 @@
 package search
 
 import (
+	"cmp"
 	"slices"
 
 	"phonghop/shared/domain/meeting"
@@ -16,12 +17,13 @@ import (
 type Index struct {
 	texts, organizationUnits []entry
 	textsByAuthor            map[meeting.PersonID][]entry
-	erased                   map[string]bool
+	files                    meeting.FileStates
 }
 
-// WithErased returns an index whose queries omit the documents with these file hashes.
-func (i Index) WithErased(hashes map[string]bool) Index {
-	i.erased = hashes
+// WithFileStates returns an index whose queries omit the documents that these states withdraw. Without it, only the meeting's own
+// recalls count.
+func (i Index) WithFileStates(files meeting.FileStates) Index {
+	i.files = files
 	return i
 }
 
@@ -104,15 +106,23 @@ func OfficialLocation(s meeting.State, v meeting.OfficialVersion) protocol.Meeti
 	}
 }
 
-// IsWithdrawn reports whether a hit is in a recalled or erased document, or on a page of a confidential one. erased is
-// a set of file hashes. It does not check audiences.
-func IsWithdrawn(s meeting.State, erased map[string]bool, h protocol.MeetingHit) bool {
-	item := meeting.ItemID(h.Item)
+// FileOf returns the item and the hash of the file that a hit is in. The hash is empty if it is in no file.
+func FileOf(s meeting.State, h protocol.MeetingHit) (item meeting.ItemID, hash string) {
+	if h.Official != "" {
+		return h.OfficialRef().RouteItem(), h.Hash
+	}
+
+	item = meeting.ItemID(h.Item)
 	d, _ := s.Contents[item].Document(meeting.DocumentID(h.Document))
 	v, _ := d.Version(h.Version)
-	isErased := erased[h.Hash] || erased[v.Hash]
-	quotesConfidentialPage := h.In == protocol.HitInPage && d.Handling.IsConfidential()
-	return isErased || s.IsRecalled(item, d.Handling) || quotesConfidentialPage
+	return item, cmp.Or(h.Hash, v.Hash)
+}
+
+// IsWithdrawn reports whether a hit is in a recalled or erased file, or on a page of a file that is not ordinary. It does not
+// check audiences.
+func IsWithdrawn(s meeting.State, files meeting.FileStates, h protocol.MeetingHit) bool {
+	state := files(FileOf(s, h))
+	return state.IsWithdrawn() || (h.In == protocol.HitInPage && !state.IsOrdinary())
 }
 
 func newEntry(at protocol.MeetingHit, content string) entry {
@@ -143,12 +153,17 @@ func (i Index) Find(s meeting.State, who meeting.PersonID, q text.Query, limit i
 }
 
 func (i Index) find(entries []entry, s meeting.State, who meeting.PersonID, q text.Query, limit int) (out []protocol.MeetingHit) {
+	files := i.files
+	if files == nil {
+		files = s.FileState
+	}
+
 	exact := 0
 	for _, e := range entries {
 		if exact == limit {
 			break
 		}
-		if !e.matches(s, who, q) || IsWithdrawn(s, i.erased, e.location) {
+		if !e.matches(s, who, q) || IsWithdrawn(s, files, e.location) {
 			continue
 		}
 

@@ -179,6 +179,21 @@ func (a *Area) HasDocumentPart(doc, name string) bool {
 	return ok
 }
 
+// StoredDocuments returns a function that reports whether any part of a document was cached at the time of this call.
+func (a *Area) StoredDocuments() (isStored func(doc string) bool) {
+	stored := map[string]bool{}
+	a.store.mu.Lock()
+	defer a.store.mu.Unlock()
+
+	for name := range a.store.indexByFileName {
+		if area, doc := splitPageFileName(name); area == a.dir {
+			stored[doc] = true
+		}
+	}
+
+	return func(doc string) bool { return stored[hashName(doc)] }
+}
+
 // DeleteDocumentPart removes a part of a document, e.g. one that cannot be decoded.
 func (a *Area) DeleteDocumentPart(doc, name string) error {
 	return a.store.remove(a.pagePath(doc, name))

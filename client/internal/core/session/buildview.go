@@ -31,7 +31,7 @@ func (s *Session) rebuildView() {
 	s.MeetingList.addToView(&v)
 	s.Restore.addToView(&v)
 	s.Presence.addToView(&v)
-	s.AccessRules.addToView(&v)
+	s.Files.addToView(&v)
 	s.Shelves.addToView(&v)
 	s.store.addToView(&v)
 

@@ -1,9 +1,6 @@
 package session
 
 import (
-	"context"
-	"errors"
-
 	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -94,12 +91,19 @@ func (s *Session) applyEffects(e replica.Effects) {
 	s.outbox.recordEffects(e)
 
 	if len(e.ChangedStreams)+len(e.LostStreams)+len(e.DoneCommandIDs)+len(e.RefusedCommands) > 0 {
-		if s.AccessRules.deriveFromReplica() {
-			s.store.markUrgent() // so that the rules hold after a restart without a connection
-		}
+		s.Files.derive()
+		s.Files.wake.send()
 		s.store.requestSave()
 		s.downloads.wakePrefetcher()
 	}
+}
+
+// applyFileStates deletes and downloads what new states of files call for. The caller holds the session lock.
+func (s *Session) applyFileStates() {
+	s.memo.Clear()
+	s.store.markUrgent() // so that the rules hold after a restart without a connection
+	s.store.requestSave()
+	s.downloads.wakePrefetcher()
 }
 
 func (s *Session) receivePresence(p replica.Presence) {
@@ -136,7 +140,7 @@ func (s *Session) receiveMessage(m protocol.Message) (err error) {
 }
 
 // receiveMeetingList applies a meeting list from the server.
-func (s *Session) receiveMeetingList(ctx context.Context, list protocol.Meetings) error {
+func (s *Session) receiveMeetingList(list protocol.Meetings) {
 	exists := listedMeetingIDs(list)
 	s.update(func(e *followUpActions) {
 		previous := s.MeetingList.set(list)
@@ -153,6 +157,5 @@ func (s *Session) receiveMeetingList(ctx context.Context, list protocol.Meetings
 		}
 	})
 
-	err := s.AccessRules.deleteRecalledFiles(ctx, list.Recalled) // first, because the checks take one request each
-	return errors.Join(err, s.AccessRules.recheckWithheld(ctx))
+	s.Files.wake.send()
 }

@@ -63,7 +63,7 @@ type DevicePDFs struct {
 	engine     pdfrender.Engine // nil if the device has none
 	conn       *Connection
 	replica    *localReplica
-	rules      *fileRuleTable
+	states     *fileStateTable
 	parts      *partCache
 	downloader *partDownloader
 	downloads  *downloadCoordinator
@@ -93,7 +93,7 @@ func (dp *DevicePDFs) renderableVersion(r DocumentRef) (meeting.Version, bool) {
 	}
 
 	m, ok := dp.replica.ConfirmedMeeting(r.Meeting)
-	if !ok || m.Items[r.Item].Restricted || dp.rules.of(r.Hash).isConfidential {
+	if !ok || m.Items[r.Item].Restricted || dp.states.cacheKey(r) != r.Hash {
 		return meeting.Version{}, false
 	}
 
@@ -233,7 +233,9 @@ func (dp *DevicePDFs) check(r DocumentRef, v meeting.Version) error {
 		return &Error{Code: protocol.CodeUnavailable, Err: err}
 	}
 	if err == nil {
-		_ = dp.parts.putPart(pdfCheckPart(r), dp.parts.rendererVersion(), nil) // putPart records a failure
+		part := pdfCheckPart(r)
+		part.cacheKey = r.Hash
+		_ = dp.parts.putPart(part, dp.parts.rendererVersion(), nil) // putPart records a failure
 	}
 
 	return err

@@ -10,19 +10,12 @@ import (
 	"strconv"
 
 	"phonghop/client/internal/core/cache"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/reanchor"
-	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
 // DocumentRef identifies one version of a document on the server.
-type DocumentRef struct {
-	Meeting string
-	Item    meeting.ItemID
-	Hash    string
-	Task    task.ID // set instead of Meeting and Item for a task attachment
-}
+type DocumentRef protocol.FileRef
 
 // documentRequest returns a request about a document, by the endpoint for a meeting's documents or for a task's. more
 // holds the path arguments after the hash.
@@ -59,8 +52,9 @@ type documentPart struct {
 	mayBeProvisional bool
 	isTextRun        bool
 	page             int
-	// rules is set when the download starts. It decides the request and how the response is cached.
-	rules fileRules
+	// isConfidential and cacheKey follow from the file's state when the download starts; see fileStates.cacheKey.
+	isConfidential bool
+	cacheKey       string
 }
 
 // key identifies the part among those of all documents.

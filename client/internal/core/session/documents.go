@@ -9,18 +9,20 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Documents reads the info, page images and texts of documents, from the cache or else from the server.
+// Documents reads the info, page images and texts of documents, from the cache or else from the server. For a file
+// that is withheld, the cache has nothing, and an error has the reason as its code.
 type Documents struct {
 	*partCache // for CachedImageWidth and CachedPageText
 
 	mu          *sync.Mutex // the session lock
-	rules       *fileRuleTable
 	downloader  *partDownloader
 	provisional *provisionalParts
+	watch       func(DocumentRef) // is FileGate.Watch
 }
 
 // DocumentInfo returns a document's page sizes and outline from the cache or the server.
 func (d *Documents) DocumentInfo(ctx context.Context, r DocumentRef) (info protocol.DocumentInfo, err error) {
+	d.watch(r)
 	data, err := d.downloader.load(ctx, documentInfoPart(r))
 	if err != nil {
 		return info, err
@@ -41,6 +43,7 @@ func (d *Documents) RefreshDocumentInfo(ctx context.Context, r DocumentRef) (inf
 
 // CachedDocumentInfo is like DocumentInfo but reads only the cache.
 func (d *Documents) CachedDocumentInfo(r DocumentRef) (info protocol.DocumentInfo, ok bool) {
+	d.watch(r)
 	data, ok := d.readPart(documentInfoPart(r))
 	if !ok {
 		return info, false
@@ -127,7 +130,7 @@ func (d *Documents) EvictTile(r DocumentRef, page, width, x, y int) {
 
 // PageText returns a page's words and their positions. A confidential document has none.
 func (d *Documents) PageText(ctx context.Context, r DocumentRef, page int) (t protocol.PageText, err error) {
-	if d.rules.of(r.Hash).isConfidential {
+	if d.states.of(r).Handling.IsConfidential() {
 		return protocol.PageText{Page: page}, nil
 	}
 	if data, isFinal := d.textInCachedRun(r, page, d.rendererVersion()); isFinal && json.Unmarshal(data, &t) == nil {

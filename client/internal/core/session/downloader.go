@@ -2,28 +2,25 @@ package session
 
 import (
 	"context"
+	"fmt"
 	"sync"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
-// CodeErased is the server's error code for a file that was erased.
-const CodeErased = "document_erased"
-
 // partDownloader downloads document parts into the cache.
 type partDownloader struct {
 	background  *background
 	server      *Server
 	conn        *Connection
-	replica     *localReplica
-	rules       *fileRuleTable
+	states      *fileStateTable
 	parts       *partCache
 	provisional *provisionalParts
 	prefetchDue signal
 
-	onConfidentialElsewhere func(DocumentRef) // called when the server refuses a document for that reason
-	onPartReplaced          func()            // called when a final part has replaced a provisional one
+	onRefused      func(DocumentRef, error) // called when a download has failed
+	onPartReplaced func()                   // called when a final part has replaced a provisional one
 
 	mu                   *sync.Mutex // the session lock
 	runningFetchByKey    map[string]*inflightFetch
@@ -58,6 +55,10 @@ func (d *partDownloader) load(ctx context.Context, p documentPart) ([]byte, erro
 
 // downloadInForeground downloads a part immediately and pauses prefetching meanwhile.
 func (d *partDownloader) downloadInForeground(ctx context.Context, p documentPart) ([]byte, error) {
+	if err := withheldError(d.states.of(p.ref)); err != nil {
+		return nil, err
+	}
+
 	d.mu.Lock()
 	if d.conn.currentState().IsDisconnected() {
 		d.mu.Unlock()
@@ -81,18 +82,24 @@ func (d *partDownloader) isUserWaiting() bool { return d.foregroundFetchCount > 
 
 // download downloads a part. Concurrent callers share one request.
 func (d *partDownloader) download(ctx context.Context, p documentPart) ([]byte, error) {
-	p.rules = d.rules.of(p.ref.Hash)
-	key := p.rules.cacheKey(p.key()) // a download under earlier rules is not shared
+	states := d.states.Load()
+	state := states.of(p.ref)
+	if err := withheldError(state); err != nil {
+		return nil, err
+	}
+
+	p.isConfidential = state.Handling.IsConfidential()
+	p.cacheKey = states.cacheKey(p.ref)
+	key := p.key()
+	if p.cacheKey != p.ref.Hash { // the answer depends on the place and on the rules
+		key = fmt.Sprint(p.ref, state, p.cacheBaseName)
+	}
+
 	d.mu.Lock()
 
 	if err := d.background.Context().Err(); err != nil {
 		d.mu.Unlock()
 		return nil, err
-	}
-
-	if d.replica.isErased(p.ref.Hash) {
-		d.mu.Unlock()
-		return nil, &Error{Code: CodeErased}
 	}
 
 	f, ok := d.runningFetchByKey[key]
@@ -141,12 +148,16 @@ func (d *partDownloader) runFetch(ctx context.Context, key string, f *inflightFe
 		}
 	}
 
-	if err == nil && !p.rules.mustNotStore {
-		d.store(p, renderVersion, data)
-	} else if CodeOf(err) == protocol.CodeSignInRequired {
+	switch withheld := withheldError(d.states.of(p.ref)); {
+	case withheld != nil: // since the download began
+		data = nil
+		err = withheld
+	case CodeOf(err) == protocol.CodeSignInRequired:
 		d.conn.handleUnauthorized()
-	} else if CodeOf(err) == string(meeting.ConfidentialElsewhere) && p.key() == documentInfoPart(p.ref).key() {
-		d.onConfidentialElsewhere(p.ref) // not for other parts: an anchor map is also refused because of the earlier version
+	case err != nil:
+		d.onRefused(p.ref, err)
+	case p.cacheKey != "":
+		d.store(p, renderVersion, data)
 	}
 
 	d.mu.Lock()
@@ -196,4 +207,12 @@ func isTemporary(err error) bool {
 		return true
 	}
 	return false
+}
+
+// withheldError returns the reason why a file is withheld as an error, or nil.
+func withheldError(state meeting.FileState) error {
+	if state.Withheld == "" {
+		return nil
+	}
+	return &Error{Code: string(state.Withheld)}
 }

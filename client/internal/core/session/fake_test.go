@@ -36,29 +36,30 @@ type fakeServer struct {
 	pdfSize      int64 // size of every PDF; 0 refuses their download
 	pdfBytesSent int64
 
-	mu                      sync.Mutex
-	unreachable             bool
-	dialErr                 error
-	dialTimes               []time.Time
-	sockets                 []*fakeSocket
-	state                   meeting.State
-	roster                  roster.State
-	lastSeqByStream         map[string]uint64
-	epoch                   string
-	roomID                  string
-	helloPositions          []protocol.Position
-	requestedPaths          []string
-	reports                 []protocol.DeviceReport
-	receivedMessages        []protocol.Message    // commands, in order
-	ignoreCommands          bool                  // commands are not answered
-	errorCodeForAllCommands string                // rejects every command with this code
-	bodyOverrides           map[string][]byte     // response bodies, by path
-	unblockPageResponses    chan struct{}         // page requests block until it is closed
-	wipeScope               string                // wipe instruction sent on sign-out
-	recognition             *protocol.Recognition // if set, every page is a scan
-	infoErrorCode           string                // refuses requests for document info with this code
-	recalledHashes          []string              // sent with the meeting list
-	rendererVersion         int                   // also added to the width of rendered pages
+	mu                       sync.Mutex
+	unreachable              bool
+	dialErr                  error
+	dialTimes                []time.Time
+	sockets                  []*fakeSocket
+	state                    meeting.State
+	roster                   roster.State
+	lastSeqByStream          map[string]uint64
+	epoch                    string
+	roomID                   string
+	helloPositions           []protocol.Position
+	requestedPaths           []string
+	reports                  []protocol.DeviceReport
+	receivedMessages         []protocol.Message    // commands, in order
+	ignoreCommands           bool                  // commands are not answered
+	errorCodeForAllCommands  string                // rejects every command with this code
+	bodyOverrides            map[string][]byte     // response bodies, by path
+	unblockPageResponses     chan struct{}         // page requests block until it is closed
+	wipeScope                string                // wipe instruction sent on sign-out
+	recognition              *protocol.Recognition // if set, every page is a scan
+	fileStates               protocol.FileStates   // the answer to every request for them
+	areFileStatesUnavailable bool
+	fileStatesRequests       []protocol.FileStatesRequest
+	rendererVersion          int // also added to the width of rendered pages
 }
 
 func newFakeServer(pageCounts ...int) *fakeServer {
@@ -402,8 +403,8 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	switch {
 	case r.URL.Path == "/v1/meetings":
 		body = must(json.Marshal(protocol.Meetings{
-			Recalled: f.recalledHashes,
-			Meetings: []protocol.MeetingSummary{{ID: testMeetingID, Title: "Họp", Phase: string(f.state.Phase)}},
+			FileStatesVersion: f.fileStates.Version,
+			Meetings:          []protocol.MeetingSummary{{ID: testMeetingID, Title: "Họp", Phase: string(f.state.Phase)}},
 		}))
 	case r.URL.Path == "/v1/me":
 		status = http.StatusUnauthorized
@@ -417,13 +418,18 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	case r.URL.Path == protocol.ConfirmRecall.With(protocol.RecallConfirmation{}).Call.Path:
 		var confirmed protocol.RecallConfirmation
 		must(0, json.NewDecoder(r.Body).Decode(&confirmed))
-		f.recalledHashes = slices.DeleteFunc(f.recalledHashes, func(hash string) bool { return slices.Contains(confirmed.Hashes, hash) })
-		f.requestedPaths = append(f.requestedPaths, "recall")
+		f.fileStates.Delete = slices.DeleteFunc(f.fileStates.Delete, func(c protocol.FileCopy) bool {
+			return slices.Contains(confirmed.Deleted, c)
+		})
 		status = http.StatusNoContent
-	case f.infoErrorCode != "" && strings.HasSuffix(r.URL.Path, "/info"):
-		f.requestedPaths = append(f.requestedPaths, "info")
-		status = http.StatusForbidden
-		body = must(json.Marshal(protocol.Problem{Code: f.infoErrorCode}))
+	case r.URL.Path == "/v1/file-states" && f.areFileStatesUnavailable:
+		status = http.StatusServiceUnavailable
+		body = must(json.Marshal(protocol.Problem{Code: protocol.CodeUnavailable}))
+	case r.URL.Path == "/v1/file-states":
+		var request protocol.FileStatesRequest
+		must(0, json.NewDecoder(r.Body).Decode(&request))
+		f.fileStatesRequests = append(f.fileStatesRequests, request)
+		body = must(json.Marshal(f.fileStates))
 	case f.bodyOverrides[path] != nil:
 		f.requestedPaths = append(f.requestedPaths, path)
 		body = f.bodyOverrides[path]

@@ -122,9 +122,6 @@ func (r *localReplica) confirmedVoters(outbox []replica.OutboxCommand) map[VoteK
 	return voters
 }
 
-// isErased reports whether a file was erased.
-func (r *localReplica) isErased(hash string) bool { return r.Roster().ErasedFiles[hash] }
-
 // addSavedCommands adds the commands of a saved outbox to the pending commands.
 func (r *localReplica) addSavedCommands(outbox []byte) error {
 	if _, err := r.ImportOutbox(outbox); err != nil {

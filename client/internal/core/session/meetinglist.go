@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"phonghop/client/internal/core/cache"
@@ -26,36 +25,21 @@ const (
 type MeetingList struct {
 	server *Server
 	conn   *Connection
-	// onFetched applies a new list, which includes calling set. After an error, the list is fetched again.
-	onFetched func(context.Context, protocol.Meetings) error
-
-	wake       signal
-	wakeLater  signal // wakes run after meetingListRetryDelay
-	fetchCount atomic.Int64
+	// onFetched applies a new list, which includes calling set.
+	onFetched func(protocol.Meetings)
+	wake      signal
 
 	// The session lock guards the following fields.
 	list     protocol.Meetings
 	isLoaded bool
 }
 
-func newMeetingList(server *Server, conn *Connection, onFetched func(context.Context, protocol.Meetings) error) *MeetingList {
-	return &MeetingList{server: server, conn: conn, onFetched: onFetched, wake: newSignal(), wakeLater: newSignal()}
+func newMeetingList(server *Server, conn *Connection, onFetched func(protocol.Meetings)) *MeetingList {
+	return &MeetingList{server: server, conn: conn, onFetched: onFetched, wake: newSignal()}
 }
 
 // Refresh triggers a reload of the meeting list.
 func (l *MeetingList) Refresh() { l.wake.send() }
-
-// refreshLater triggers a reload after meetingListRetryDelay. While disconnected it does nothing, because the list is
-// fetched after each connection.
-func (l *MeetingList) refreshLater() {
-	if l.conn.isConnected() {
-		l.wakeLater.send()
-	}
-}
-
-// FetchCount returns how often the server has sent the meeting list. It does so after each connection, and
-// after each change of handling rules anywhere in the room. It does not block.
-func (l *MeetingList) FetchCount() int64 { return l.fetchCount.Load() }
 
 // run fetches the meeting list whenever it may have changed.
 func (l *MeetingList) run(ctx context.Context) {
@@ -66,11 +50,6 @@ func (l *MeetingList) run(ctx context.Context) {
 			return
 		case <-l.wake:
 		case <-again:
-		case <-l.wakeLater:
-			if again == nil {
-				again = time.After(meetingListRetryDelay)
-			}
-			continue
 		}
 
 		again = nil
@@ -89,8 +68,8 @@ func (l *MeetingList) fetch(ctx context.Context) error {
 		return err
 	}
 
-	l.fetchCount.Add(1)
-	return l.onFetched(ctx, list)
+	l.onFetched(list)
+	return nil
 }
 
 // set replaces the list, and returns the previous one. The caller holds the session lock.

@@ -13,10 +13,11 @@ import (
 	"phonghop/shared/textrun"
 )
 
-// partCache stores document parts under names that depend on the file's rules and on the server's renderer version.
+// partCache stores document parts under names that depend on the file's state and on the server's renderer version. It has nothing
+// under the empty name, which a file has where it may not be stored.
 type partCache struct {
 	area        *cache.Area
-	rules       *fileRuleTable
+	states      *fileStateTable
 	retention   *documentRetention
 	failures    *saveFailures
 	versions    rendererVersions
@@ -48,7 +49,7 @@ func (c *partCache) saveRendererVersion(version int) (changed bool, err error) {
 
 // hasPart reports whether the cache has the document part from the current renderer version.
 func (c *partCache) hasPart(p documentPart) bool {
-	return c.area.HasDocumentPart(c.rules.cacheKey(p.ref.Hash), p.cacheName(c.rendererVersion()))
+	return c.area.HasDocumentPart(c.states.cacheKey(p.ref), p.cacheName(c.rendererVersion()))
 }
 
 // CachedImageWidth returns the width in pixels of the largest cached image of a page, or 0 if there is none that is
@@ -64,7 +65,7 @@ func (c *partCache) CachedImageWidth(r DocumentRef, page int) int {
 
 // readCurrentPart reads a document part from the cache, if the current renderer version produced it.
 func (c *partCache) readCurrentPart(p documentPart) ([]byte, bool) {
-	return c.area.GetDocumentPart(c.rules.cacheKey(p.ref.Hash), p.cacheName(c.rendererVersion()))
+	return c.area.GetDocumentPart(c.states.cacheKey(p.ref), p.cacheName(c.rendererVersion()))
 }
 
 // readPart reads a document part from the cache. If the part is not cached for the current version of
@@ -80,7 +81,7 @@ func (c *partCache) readPart(p documentPart) ([]byte, bool) {
 		}
 	}
 
-	return c.area.GetDocumentPart(c.rules.cacheKey(p.ref.Hash), p.cacheName(c.versions.beforeLatest()))
+	return c.area.GetDocumentPart(c.states.cacheKey(p.ref), p.cacheName(c.versions.beforeLatest()))
 }
 
 // CachedPageText is like PageText but reads only the cache, and returns the raw JSON of a protocol.PageText.
@@ -126,7 +127,7 @@ type openTextRun struct {
 
 // cachedTextRun returns a run or its provisional copy, or nil if neither is cached.
 func (c *partCache) cachedTextRun(p documentPart, renderVersion int64) textrun.Run {
-	document := c.rules.cacheKey(p.ref.Hash)
+	document := c.states.cacheKey(p.ref)
 	for _, name := range []string{p.cacheName(renderVersion), p.provisionalCopy().cacheName(renderVersion)} {
 		if !c.area.HasDocumentPart(document, name) {
 			continue
@@ -147,6 +148,10 @@ func (c *partCache) cachedTextRun(p documentPart, renderVersion int64) textrun.R
 
 // putPart caches a part, and records whether that succeeded. The prefetcher publishes the progress.
 func (c *partCache) putPart(p documentPart, renderVersion int64, data []byte) error {
+	if p.cacheKey == "" || p.cacheKey != c.states.cacheKey(p.ref) {
+		return nil // it may not be stored, or its state has changed during the download
+	}
+
 	err := c.writePart(p, renderVersion, data)
 
 	c.mu.Lock()
@@ -163,15 +168,15 @@ func (c *partCache) putPart(p documentPart, renderVersion int64, data []byte) er
 // writePart writes a part to the cache. If the cache rejects the document as unknown, it updates
 // the cache's list of allowed documents and retries.
 func (c *partCache) writePart(p documentPart, renderVersion int64, data []byte) error {
-	err := c.area.PutDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(renderVersion), data)
+	err := c.area.PutDocumentPart(p.cacheKey, p.cacheName(renderVersion), data)
 	if errors.Is(err, cache.ErrNotRetained) {
 		c.retention.prune()
-		err = c.area.PutDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(renderVersion), data)
+		err = c.area.PutDocumentPart(p.cacheKey, p.cacheName(renderVersion), data)
 	}
 
 	if before := c.versions.beforeLatest(); err == nil && p.cacheName(before) != p.cacheName(renderVersion) {
 		// the part from the new renderer version replaces this one
-		_ = c.area.DeleteDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(before))
+		_ = c.area.DeleteDocumentPart(p.cacheKey, p.cacheName(before))
 	}
 
 	return err
@@ -180,13 +185,13 @@ func (c *partCache) writePart(p documentPart, renderVersion int64, data []byte) 
 // evictPart removes a corrupt part from the cache.
 func (c *partCache) evictPart(p documentPart) {
 	for _, e := range []int64{c.rendererVersion(), c.versions.beforeLatest()} {
-		_ = c.area.DeleteDocumentPart(c.rules.cacheKey(p.ref.Hash), p.cacheName(e))
+		_ = c.area.DeleteDocumentPart(c.states.cacheKey(p.ref), p.cacheName(e))
 	}
 }
 
-// deleteFile deletes the clean parts of a file, and optionally the watermarked ones.
-func (c *partCache) deleteFile(hash string, withWatermarked bool) error {
-	return c.area.DeleteDocuments(hash, fileRules{isConfidential: withWatermarked}.cacheKey(hash))
+// deleteFile deletes the clean and the watermarked parts of a file.
+func (c *partCache) deleteFile(hash string) error {
+	return c.area.DeleteDocuments(hash, watermarkedKey(hash))
 }
 
 // countCachedPages returns how many pages of a document have a readable image. It searches the cache only if the file

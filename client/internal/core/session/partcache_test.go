@@ -10,8 +10,9 @@ import (
 
 func TestPartOfPreviousRendererIsReadUntilItIsReplaced(t *testing.T) {
 	area := cache.NewMemory(1 << 20).Area("a")
-	parts := &partCache{area: area, rules: &fileRuleTable{}, failures: newSaveFailures(func() {}), mu: &sync.Mutex{}}
+	parts := &partCache{area: area, states: &fileStateTable{}, failures: newSaveFailures(func() {}), mu: &sync.Mutex{}}
 	page := pageImagePart(DocumentRef{Meeting: "m", Item: "i", Hash: fakeHash(1)}, 1, protocol.WidthLarge)
+	page.cacheKey = fakeHash(1)
 	must(parts.saveRendererVersion(1))
 	must(0, parts.putPart(page, 1, []byte("old")))
 

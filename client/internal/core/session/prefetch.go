@@ -61,7 +61,7 @@ type prefetcher struct {
 	mu          *sync.Mutex // the session lock
 	background  *background
 	replica     *localReplica
-	rules       *fileRuleTable
+	states      *fileStateTable
 	parts       *partCache
 	provisional *provisionalParts
 	downloader  *partDownloader
@@ -212,7 +212,7 @@ func (pf *prefetcher) claim(ctx context.Context, w prefetchItem) bool {
 // provisional copy counts, and is left to the recognitionPoller. So does a part that the rules of a confidential document
 // exclude. The caller holds the session lock.
 func (pf *prefetcher) hasItem(w prefetchItem) bool {
-	if rules := pf.rules.of(w.ref.Hash); rules.mustNotStore || (rules.isConfidential && w.width == textRuns) {
+	if key := pf.states.cacheKey(w.ref); key == "" || (key != w.ref.Hash && w.width == textRuns) {
 		return true
 	}
 	if w.width > 0 {

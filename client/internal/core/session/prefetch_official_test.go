@@ -42,7 +42,7 @@ func TestOfficialDocumentsArePrefetchedAndKept(t *testing.T) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 
-		if !slices.Contains(s.store.retention.documentsToRetain().all, hash) {
+		if !slices.ContainsFunc(s.store.retention.documentsToRetain().all, func(r DocumentRef) bool { return r.Hash == hash }) {
 			t.Error("the cache may not keep the document")
 		}
 	})

@@ -7,9 +7,7 @@ import (
 
 // progressTracker publishes how much of each document can be read offline.
 type progressTracker struct {
-	replica   *localReplica
-	rules     *fileRuleTable
-	access    *AccessRules
+	states    *fileStateTable
 	parts     *partCache
 	pdfs      *DevicePDFs
 	planner   *prefetchPlanner
@@ -57,7 +55,7 @@ func (t *progressTracker) count() map[string]DownloadProgress {
 	for w := range t.planner.documents() {
 		hash := w.ref.Hash
 		pages := w.page
-		if t.replica.isErased(hash) || t.rules.of(hash).mustNotStore || t.access.isWithheld(w.ref) {
+		if t.states.cacheKey(w.ref) == "" {
 			continue
 		}
 

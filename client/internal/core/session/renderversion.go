@@ -55,7 +55,7 @@ func (p documentPart) cacheName(renderVersion int64) string {
 // callFor returns the request for the part under a renderer version, which keeps a browser's HTTP cache apart.
 func (p documentPart) callFor(renderVersion int64) protocol.Call {
 	call := p.call
-	if p.rules.isConfidential {
+	if p.isConfidential {
 		call = withHandlingParam(call)
 	}
 	if renderVersion == 0 || p.byteRange != "" {

@@ -13,7 +13,7 @@ type documentRetention struct {
 	area    *cache.Area
 	me      meeting.PersonID
 	replica *localReplica
-	rules   *fileRuleTable
+	states  *fileStateTable
 	shelves *ShelfSelection
 
 	pruneMu sync.Mutex  // lock it before mu
@@ -28,52 +28,62 @@ func (r *documentRetention) prune() {
 
 	r.mu.Lock()
 	docs := r.documentsToRetain()
-	docs.all = slices.DeleteFunc(docs.all, r.replica.isErased)
-	docs.all = r.rules.cacheKeys(docs.all)
-	docs.open = r.rules.cacheKeys(docs.open)
+	all := r.cacheKeys(docs.all)
+	open := r.cacheKeys(docs.open)
 	r.mu.Unlock()
-	slices.Sort(docs.all)
-	_ = r.area.RetainOnlyDocuments(slices.Compact(docs.all)) // the cache retries a failed deletion
-	r.area.ProtectFromEviction(docs.open)
+
+	slices.Sort(all)
+	_ = r.area.RetainOnlyDocuments(slices.Compact(all)) // the cache retries a failed deletion
+	r.area.ProtectFromEviction(open)
 }
 
-type documentHashes struct{ all, open []string }
+// cacheKeys returns the cache names of the files that may be stored.
+func (r *documentRetention) cacheKeys(refs []DocumentRef) (keys []string) {
+	for _, ref := range refs {
+		if key := r.states.cacheKey(ref); key != "" {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
+type retainedDocuments struct{ all, open []DocumentRef }
 
 // documentsToRetain lists the documents that are allowed to stay in the user's cache: every version of every document
 // in every known meeting. The caller holds the session lock.
-func (r *documentRetention) documentsToRetain() (docs documentHashes) {
+func (r *documentRetention) documentsToRetain() (docs retainedDocuments) {
 	for id := range r.replica.knownMeetingIDs() {
 		confirmed, _ := r.replica.ConfirmedMeeting(id)
 		predicted, _ := r.replica.Meeting(id)
 		for _, m := range []meeting.State{confirmed, predicted} {
-			hashes := fileHashes(m, r.me)
-			docs.all = append(docs.all, hashes...)
+			refs := filesOf(id, m, r.me)
+			docs.all = append(docs.all, refs...)
 			if r.replica.isSubscribed(id) && !meeting.IsShelfID(id) {
-				docs.open = append(docs.open, hashes...)
+				docs.open = append(docs.open, refs...)
 			}
 		}
 
 		if meeting.IsShelfID(id) {
-			docs.open = append(docs.open, fileHashes(r.shelves.prefetchedPart(id), r.me)...)
+			docs.open = append(docs.open, filesOf(id, r.shelves.prefetchedPart(id), r.me)...)
 		}
 	}
 
 	return docs
 }
 
-// fileHashes lists the files of a meeting's loaded items, and of the official documents that the person may read.
-func fileHashes(m meeting.State, who meeting.PersonID) (out []string) {
-	for _, content := range m.Contents {
+// filesOf lists the files of a meeting's loaded items, and of the official documents that the person may read.
+func filesOf(id string, m meeting.State, who meeting.PersonID) (out []DocumentRef) {
+	for item, content := range m.Contents {
 		for _, d := range content.Documents {
 			for _, v := range d.Versions {
-				out = append(out, v.Hash)
+				out = append(out, DocumentRef{Meeting: id, Item: item, Hash: v.Hash})
 			}
 		}
 	}
 
 	for _, v := range m.ReadableOfficialVersions(who) {
 		for _, f := range v.Files() {
-			out = append(out, f.Hash)
+			out = append(out, DocumentRef{Meeting: id, Item: v.Ref.RouteItem(), Hash: f.Hash})
 		}
 	}
 

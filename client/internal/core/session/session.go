@@ -65,7 +65,7 @@ type Session struct {
 	LiveInk     *LiveInk
 	Documents   *Documents
 	DevicePDFs  *DevicePDFs
-	AccessRules *AccessRules
+	Files       *FileGate
 	Shelves     *ShelfSelection
 	ActivityLog *ActivityLog
 

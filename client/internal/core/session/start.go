@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"phonghop/client/replica"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
 )
 
 // Start creates a session from the cached state and starts connecting. The caller must call Close.
@@ -28,7 +30,7 @@ func Start(o Options) *Session {
 		saveDue:     newSignal(),
 		prefetchDue: newSignal(),
 		pollDue:     newSignal(),
-		rules:       &fileRuleTable{},
+		states:      &fileStateTable{},
 		failures: newSaveFailures(func() {
 			s.rebuildView()
 			s.background.Go(func(context.Context) { s.notifyChanged() }) // asynchronous, because the caller may hold other locks
@@ -42,9 +44,10 @@ func Start(o Options) *Session {
 	s.Shelves.load()
 	w.parts.loadRendererVersions()
 	s.store.load()
+	s.Files.load()
 
 	s.mu.Lock()
-	s.AccessRules.deriveFromReplica()
+	s.Files.derive()
 	s.mu.Unlock()
 	s.store.pruneAfterLoad()
 
@@ -62,7 +65,7 @@ type wiring struct {
 	prefetchDue signal // wakes the prefetcher
 	pollDue     signal // wakes the recognitionPoller
 
-	rules       *fileRuleTable
+	states      *fileStateTable
 	failures    *saveFailures
 	retention   *documentRetention
 	parts       *partCache
@@ -109,7 +112,7 @@ func (s *Session) createStorageParts(w *wiring) {
 		area:    s.opt.UserCache,
 		me:      s.opt.Me.ID,
 		replica: s.replica,
-		rules:   w.rules,
+		states:  w.states,
 		shelves: s.Shelves,
 		mu:      &s.mu,
 	}
@@ -158,7 +161,7 @@ func (s *Session) createDocumentParts(w *wiring) {
 
 	w.parts = &partCache{
 		area:              s.opt.UserCache,
-		rules:             w.rules,
+		states:            w.states,
 		retention:         w.retention,
 		failures:          w.failures,
 		mu:                &s.mu,
@@ -175,26 +178,25 @@ func (s *Session) createDocumentParts(w *wiring) {
 	}
 
 	w.downloader = &partDownloader{
-		background:              s.background,
-		server:                  s.opt.Server,
-		conn:                    s.Connection,
-		replica:                 s.replica,
-		rules:                   w.rules,
-		parts:                   w.parts,
-		provisional:             w.provisional,
-		prefetchDue:             w.prefetchDue,
-		onConfidentialElsewhere: func(r DocumentRef) { s.AccessRules.withholdDocument(r) },
-		onPartReplaced:          s.notifyChanged,
-		mu:                      &s.mu,
-		runningFetchByKey:       map[string]*inflightFetch{},
+		background:        s.background,
+		server:            s.opt.Server,
+		conn:              s.Connection,
+		states:            w.states,
+		parts:             w.parts,
+		provisional:       w.provisional,
+		prefetchDue:       w.prefetchDue,
+		onRefused:         func(r DocumentRef, err error) { s.Files.handleRefusal(r, err) },
+		onPartReplaced:    s.notifyChanged,
+		mu:                &s.mu,
+		runningFetchByKey: map[string]*inflightFetch{},
 	}
 
 	s.Documents = &Documents{
 		partCache:   w.parts,
 		mu:          &s.mu,
-		rules:       w.rules,
 		downloader:  w.downloader,
 		provisional: w.provisional,
+		watch:       func(r DocumentRef) { s.Files.Watch(r) },
 	}
 
 	s.DevicePDFs = &DevicePDFs{
@@ -202,7 +204,7 @@ func (s *Session) createDocumentParts(w *wiring) {
 		engine:       s.opt.PDFEngine,
 		conn:         s.Connection,
 		replica:      s.replica,
-		rules:        w.rules,
+		states:       w.states,
 		parts:        w.parts,
 		downloader:   w.downloader,
 		downloads:    s.downloads,
@@ -210,16 +212,26 @@ func (s *Session) createDocumentParts(w *wiring) {
 		failedHashes: map[string]bool{},
 	}
 
-	s.AccessRules = &AccessRules{
+	s.Files = &FileGate{
 		server:      s.opt.Server,
+		area:        s.opt.UserCache,
+		me:          s.opt.Me.ID,
+		conn:        s.Connection,
 		replica:     s.replica,
-		rules:       w.rules,
+		meetingList: s.MeetingList,
+		states:      w.states,
 		parts:       w.parts,
 		pdfs:        s.DevicePDFs,
 		downloads:   s.downloads,
-		meetingList: s.MeetingList,
+		failures:    w.failures,
 		update:      s.update,
+		onChanged:   s.applyFileStates,
+		wake:        newSignal(),
 		mu:          &s.mu,
+		ofServer:    map[DocumentRef]meeting.FileState{},
+		watched:     map[DocumentRef]bool{},
+		answered:    map[DocumentRef]bool{},
+		reported:    map[protocol.FileCopy]bool{},
 	}
 }
 
@@ -234,9 +246,7 @@ func (s *Session) createPrefetchParts(w *wiring) {
 	}
 
 	s.progress = &progressTracker{
-		replica:       s.replica,
-		rules:         w.rules,
-		access:        s.AccessRules,
+		states:        w.states,
 		parts:         w.parts,
 		pdfs:          s.DevicePDFs,
 		planner:       planner,
@@ -250,7 +260,7 @@ func (s *Session) createPrefetchParts(w *wiring) {
 		mu:          &s.mu,
 		background:  s.background,
 		replica:     s.replica,
-		rules:       w.rules,
+		states:      w.states,
 		parts:       w.parts,
 		provisional: w.provisional,
 		downloader:  w.downloader,
@@ -301,6 +311,7 @@ func (s *Session) startGoroutines(w *wiring) {
 	s.background.Go(w.prefetcher.run)
 	s.background.Go(poller.run)
 	s.background.Go(s.MeetingList.run)
+	s.background.Go(s.Files.run)
 	s.background.Go(func(ctx context.Context) { watchNetwork(ctx, s.CheckConnection, s.Connection.Redial) })
 	s.background.Go(reporter.run)
 	s.background.Go(s.ActivityLog.run)

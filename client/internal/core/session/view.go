@@ -62,8 +62,7 @@ type View struct {
 	// ClockOffset is the server's clock minus the device's.
 	ClockOffset time.Duration
 
-	// WithheldDocuments has the documents that the server refused because their file is confidential in another place.
-	WithheldDocuments map[DocumentRef]bool
+	files *fileStates // see FileState
 
 	Roster roster.State
 	// List is the server's latest list of the user's meetings, with all that comes with it. Until the server has sent one, it has

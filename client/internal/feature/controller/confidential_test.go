@@ -87,9 +87,114 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetItemState{Item: m.item, To: meeting.Done}))
 	secretary.waitFor("the recall", func() bool {
 		_, err := secretary.Reader.Document(m.id, m.item, m.documentHash)
-		return device.ErrorCode(err) == protocol.CodeRecalled && secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0
+		return device.ErrorCode(err) == string(meeting.Recalled) && secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0
 	})
 	startDevice(t, dir)
+	secretary.waitForConfirmation(m, servertest.Delegate)
+	if n := cachedParts(t, dir); n != 0 {
+		t.Errorf("%d parts remain after the confirmation", n)
+	}
+}
+
+// The device has restarted since the meeting, and so no longer follows it.
+func TestNewRulesReachAMeetingThatTheDeviceDoesNotFollow(t *testing.T) { // [A25]
+	for name, c := range map[string]struct {
+		rules meeting.Handling
+		want  meeting.Code
+	}{
+		"recall":              {meeting.Handling{Recall: meeting.RecallNow}, meeting.Recalled},
+		"not kept on devices": {meeting.Handling{NoOffline: true}, session.OnlineOnly},
+		"watermark":           {meeting.Handling{Watermark: true}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := servertest.New(t)
+			secretary := startDevice(t, t.TempDir())
+			secretary.signIn(r, servertest.Secretary, false)
+			m := openTestMeeting(secretary, 2)
+			dir := t.TempDir()
+			d := fetchDocument(t, r, dir, servertest.Delegate, m)
+			fetchDocument(t, r, t.TempDir(), servertest.Chair, m).Device.Close() // it never connects again
+			closeMeeting(secretary, m)
+			d.waitFor("the end of the meeting", func() bool { return d.Agenda.Meeting(m.id).Phase == meeting.Closed })
+			d.Device.Close()
+
+			d = startDevice(t, dir)
+			d.waitFor("a connection without the meeting", func() bool {
+				v := d.Device.SessionView()
+				return v.ConnState == session.ConnLive && len(v.Meetings) == 0
+			})
+			if cachedParts(t, dir) == 0 {
+				t.Fatal("the device has already dropped the document")
+			}
+
+			change := meeting.SetDocumentHandling{Item: m.item, Document: m.doc, Handling: c.rules}
+			secretary.mustSucceed(secretary.Device.Submit(m.id, change))
+			secretary.waitForConfirmation(m, servertest.Delegate)
+			if n := cachedParts(t, dir); n != 0 {
+				t.Errorf("%d parts remain after the confirmation", n)
+			}
+
+			first := mustFetch(secretary, protocol.ListDeliveries.At(m.id, string(m.item), string(m.doc))).Devices
+			if !slices.ContainsFunc(first, func(d protocol.Delivery) bool { return d.Person == servertest.Chair && d.Unconfirmed }) {
+				t.Errorf("the chair's device is not listed as unconfirmed: %+v", first)
+			}
+
+			d = restartOffline(t, d, r, dir)
+			d.Device.OpenMeeting(m.id)
+			d.waitFor("the reason", func() bool {
+				items := d.Agenda.Meeting(m.id).Items
+				return len(items) > 0 && items[0].Documents[0].File.Withheld == c.want && items[0].Documents[0].File.Handling.Watermark
+			})
+			if doc, _ := d.Reader.Document(m.id, m.item, m.documentHash); doc != nil {
+				t.Error("the document opens without a connection")
+			}
+		})
+	}
+}
+
+// fetchDocument lets a device download a meeting's document in the background.
+func fetchDocument(t *testing.T, r *servertest.Room, dir string, person meeting.PersonID, m testMeeting) *testDevice {
+	t.Helper()
+	d := startDevice(t, dir)
+	d.signIn(r, person, false)
+	d.Device.OpenMeeting(m.id)
+	d.waitFor("the download", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
+	return d
+}
+
+func closeMeeting(secretary *testDevice, m testMeeting) {
+	secretary.t.Helper()
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.Close{}))
+	secretary.waitFor("the end of the meeting", func() bool {
+		v := secretary.Agenda.Meeting(m.id)
+		return v.Phase == meeting.Closed && v.Status.PendingCommands == 0
+	})
+}
+
+// The restored server has no record of the delivery, like one that was upgraded from a release without such records.
+func TestRecallReachesACopyThatTheServerHadForgotten(t *testing.T) { // [A25]
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 2)
+	closeMeeting(secretary, m)
+	backup := r.Backup()
+	dir := t.TempDir()
+	fetchDocument(t, r, dir, servertest.Delegate, m).Device.Close()
+
+	r.RestoreBackup(backup)
+	secretary.signInAgain(servertest.Secretary, false)
+	d := startDevice(t, dir)
+	d.signInAgain(servertest.Delegate, false)
+	d.waitFor("the connection", func() bool { return d.Device.SessionView().ConnState == session.ConnLive })
+	if cachedParts(t, dir) == 0 {
+		t.Fatal("the device has already dropped the document")
+	}
+
+	secretary.Device.OpenMeeting(m.id)
+	secretary.waitFor("the meeting", func() bool { return len(secretary.Agenda.Meeting(m.id).Items) > 0 })
+	recall := meeting.SetDocumentHandling{Item: m.item, Document: m.doc, Handling: meeting.Handling{Recall: meeting.RecallNow}}
+	secretary.mustSucceed(secretary.Device.Submit(m.id, recall))
 	secretary.waitForConfirmation(m, servertest.Delegate)
 	if n := cachedParts(t, dir); n != 0 {
 		t.Errorf("%d parts remain after the confirmation", n)
@@ -150,7 +255,7 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 				Handling: meeting.Handling{Watermark: true},
 			}))
 
-			d.waitFor("the open document to close", open.IsWithheld)
+			d.waitFor("the open document to close", open.IsOutdated)
 			if seesRules {
 				d.waitFor("the watermarked copy", func() bool {
 					_, err := d.Device.CurrentLogin().Session.Documents.DocumentInfo(t.Context(), session.DocumentRef{
@@ -160,7 +265,8 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 					})
 					return err == nil
 				})
-			} else if open.CachedImageWidth(1) > 0 {
+			}
+			if open.CachedImageWidth(1) > 0 {
 				t.Error("the device still has the page")
 			}
 
@@ -210,7 +316,9 @@ func TestBlockedDocumentIsNotWaitingForItsDownload(t *testing.T) { // [A23]
 	secretary.waitFor("the rules", func() bool { return secretary.Agenda.Meeting(plain.id).Status.PendingCommands == 0 })
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(plain.id)
-	d.waitFor("the refusal", func() bool { return d.Device.SessionView().IsFileWithheld(plain.documentHash) })
+	d.waitFor("the refusal", func() bool {
+		return d.Device.SessionView().FileStatesIn(plain.id)(plain.item, plain.documentHash).Withheld == meeting.ConfidentialElsewhere
+	})
 	d.waitFor("an empty counter", func() bool { return d.Agenda.Meeting(plain.id).Status.TotalDocuments == 0 })
 }
 
@@ -241,7 +349,7 @@ func TestOnlineOnlyDocumentIsNeverStored(t *testing.T) {
 	r.Stop()
 	reader.waitFor("the document to close", func() bool {
 		v := reader.Reader.View(m.id)
-		return v.DocumentHash == "" && v.Document.WithheldCode == session.CodeOnlineOnly
+		return v.DocumentHash == "" && v.Document.File.Withheld == session.OnlineOnly
 	})
 	r.Start()
 	reader.Device.CurrentLogin().Session.Connection.Redial()

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/session"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -49,12 +49,12 @@ func TestDevicesDeleteAnErasedFile(t *testing.T) { // [H62]
 	file := mustFetch(secretary, protocol.FindErasableFiles.At()).Files[0]
 	mustFetch(secretary, protocol.RequestErasure.With(protocol.EraseFileRequest{Reason: "Tải nhầm", Places: file.Places}, file.Hash))
 	online.waitFor("an empty cache", func() bool {
-		return online.Agenda.Meeting(m.id).Items[0].Documents[0].IsErased && countCachedPages(t, onlineDir) == 0
+		return online.Agenda.Meeting(m.id).Items[0].Documents[0].File.IsErased() && countCachedPages(t, onlineDir) == 0
 	})
-	if _, err := online.Reader.Document(m.id, row.Item, row.Hash); device.ErrorCode(err) != session.CodeErased {
+	if _, err := online.Reader.Document(m.id, row.Item, row.Hash); device.ErrorCode(err) != string(meeting.DocumentErased) {
 		t.Errorf("the document that was open: %v", err)
 	}
-	if v := online.Reader.View(m.id); v.DocumentHash != "" || !v.IsErased {
+	if v := online.Reader.View(m.id); v.DocumentHash != "" || !v.Document.File.IsErased() {
 		t.Errorf("the reader shows %q", v.DocumentHash)
 	}
 

@@ -25,12 +25,12 @@ type changesLoad struct {
 func (l *changesLoad) refusal(v session.View) error {
 	m := v.Meetings[l.ref.Meeting]
 	for _, hash := range []string{l.ref.Hash, l.oldHash} {
-		switch {
+		switch state := v.FileStatesIn(l.ref.Meeting)(l.ref.Item, hash); {
 		case !hasVersion(m, l.ref.Item, hash):
 			return device.NewError(protocol.CodeNotFound)
-		case v.Roster.ErasedFiles[hash]:
-			return device.NewError(session.CodeErased)
-		case handlingOf(m, l.ref.Item, hash).IsConfidential() || v.IsFileWithheld(hash):
+		case state.IsErased():
+			return device.NewError(string(state.Withheld))
+		case !state.IsOrdinary():
 			return device.NewError(protocol.CodeConfidential)
 		}
 	}

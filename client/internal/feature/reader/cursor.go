@@ -100,15 +100,15 @@ func (f File) View(page int) View {
 func (svc *Service) FileView(f File, page int) View {
 	c := svc.currentContext(f.Meeting)
 	out := f.View(page)
-	if c.View.Roster.ErasedFiles[f.Hash] {
-		out = View{IsErased: true}
+	out.Document.File = c.View.FileState(f.DocumentRef)
+	if out.Document.File.Withheld != "" {
+		out.DocumentHash = ""
 	}
 
 	_, takesPart := c.State.People[c.Me]
 	out.Status = agenda.SyncStatusOf(c.View)
 	out.Phase = c.State.Phase
 	out.IsReadOnly = !takesPart
-	out.Document.Handling = handlingOf(c.State, f.Item, f.Hash)
 	out.OtherSitting = c.OtherSitting()
 
 	return svc.withBookmarks(f.Meeting, out)

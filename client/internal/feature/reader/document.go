@@ -26,33 +26,27 @@ type Document struct {
 	info    protocol.DocumentInfo // Signatures, Outline and Provisional are guarded by mu
 	device  device.Host
 	login   *device.Login
+	state   meeting.FileState // when it was loaded
 
 	mu                 sync.Mutex
 	maxTileWidthByPage map[int]int // by page; set after the server rejected finer tiles
 	lastShownAt        time.Time   // when a screen last asked for a page
 	signaturesAskedAt  time.Time   // when the server was last asked for the signatures
-	rulesAskedAt       int64       // the session's MeetingList.FetchCount when the server was last asked about the rules
 }
 
 // documentLoadResult is the state of loading a document's info. doc and err are nil while it is in progress.
 type documentLoadResult struct {
 	doc   *Document
 	err   error
-	rules meeting.Handling
+	state meeting.FileState
 }
 
 // Document returns the source of a document's pages. If the document's info is not cached, it starts a download and
 // returns nil, nil. The device notifies its subscribers when the download ends. If the download failed, the next call
 // returns the error, and the call after that starts a new download.
 func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string) (d *Document, err error) {
-	view := svc.device.SessionView()
-	rules := handlingOf(view.Meetings[meetingID], item, hash)
-	if code := view.WithheldCode(meetingID, item, rules); code != "" {
-		return nil, device.NewError(code)
-	}
-
-	allowed := isKnownFile(view, meetingID, item, hash)
-	return svc.getOrLoadDocument(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, rules, allowed)
+	allowed := isKnownFile(svc.device.SessionView(), meetingID, item, hash)
+	return svc.getOrLoadDocument(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, allowed)
 }
 
 // isKnownFile reports whether the view offers a file to the user. For a meeting whose documents the user has only
@@ -79,33 +73,29 @@ func (svc *Service) TaskDocument(id task.ID, hash string) (d *Document, err erro
 	allowed := slices.ContainsFunc(append(slices.Clip(x.Steps), x.Result), func(s task.HistoryStep) bool {
 		return slices.ContainsFunc(s.Files, func(f task.File) bool { return f.Hash == hash })
 	})
-	return svc.getOrLoadDocument(session.DocumentRef{Task: id, Hash: hash}, meeting.Handling{}, allowed)
+	return svc.getOrLoadDocument(session.DocumentRef{Task: id, Hash: hash}, allowed)
 }
 
 // getOrLoadDocument returns a new Document when the rules change, so that screens drop the pages that they hold.
-func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Handling, allowed bool) (d *Document, err error) {
-	view := svc.device.SessionView()
+func (svc *Service) getOrLoadDocument(ref session.DocumentRef, allowed bool) (d *Document, err error) {
+	state := svc.device.SessionView().FileState(ref)
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 
 	login := svc.device.CurrentLogin()
-	key := string(ref.Item) + "/" + string(ref.Task) + "/" + ref.Hash
+	key := ref.Meeting + "/" + string(ref.Item) + "/" + string(ref.Task) + "/" + ref.Hash
 	switch {
-	case view.Roster.ErasedFiles[ref.Hash]:
+	case state.Withheld != "":
 		delete(svc.documentLoads, key)
-		return nil, device.NewError(session.CodeErased)
+		return nil, device.NewError(string(state.Withheld))
 	case login == nil || !allowed:
 		delete(svc.documentLoads, key)
 		return nil, device.NewError(protocol.CodeNotFound)
-	case view.WithheldDocuments[ref]:
-		delete(svc.documentLoads, key)
-		return nil, device.NewError(string(meeting.ConfidentialElsewhere))
 	}
 
 	o, ok := svc.documentLoads[key]
-	switch ok = ok && o.rules == rules; {
+	switch ok = ok && o.state == state; {
 	case ok && o.doc != nil:
-		o.doc.checkRulesIfDue()
 		return o.doc, nil
 	case ok && o.err != nil:
 		delete(svc.documentLoads, key)
@@ -114,10 +104,11 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Han
 		return nil, nil
 	}
 
-	o = &documentLoadResult{rules: rules}
+	o = &documentLoadResult{state: state}
 	svc.documentLoads[key] = o
 	if info, cached := login.Session.Documents.CachedDocumentInfo(ref); cached {
 		o.doc = svc.newDocument(login, ref, info)
+		o.doc.state = state
 		return o.doc, nil
 	}
 
@@ -146,6 +137,7 @@ func (svc *Service) loadDocumentInfo(login *device.Login, ref session.DocumentRe
 		load.err = err
 	} else {
 		load.doc = svc.newDocument(login, ref, info)
+		load.doc.state = load.state
 	}
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -160,16 +152,6 @@ func hasVersion(s meeting.State, item meeting.ItemID, hash string) bool {
 		}
 	}
 	return false
-}
-
-// handlingOf returns the rules of a file in an agenda item.
-func handlingOf(s meeting.State, item meeting.ItemID, hash string) (rules meeting.Handling) {
-	for _, d := range s.Contents[item].Documents {
-		if d.Handling.IsConfidential() && d.HasFile(hash) {
-			rules = d.Handling.Merge(rules)
-		}
-	}
-	return rules
 }
 
 // isOwnSubmission reports whether the user submitted the file for an agenda item. A user may read a file that they
@@ -254,23 +236,9 @@ func (d *Document) refreshSignatures() {
 	d.device.MarkChanged()
 }
 
-// IsWithheld reports whether the file has become confidential in another place, and must be closed. It may ask the server
-// in the background; the device notifies its subscribers if the result changes.
-func (d *Document) IsWithheld() bool {
-	d.checkRulesIfDue()
-	return d.session.View().WithheldDocuments[d.ref]
-}
-
-func (d *Document) checkRulesIfDue() {
-	d.mu.Lock()
-	count := d.session.MeetingList.FetchCount()
-	isDue := d.rulesAskedAt != count
-	d.rulesAskedAt = count
-	d.mu.Unlock()
-	if isDue {
-		d.device.Go(func() { d.session.AccessRules.CheckRules(d.login.Context, d.ref) })
-	}
-}
+// IsOutdated reports whether the file's state has changed, so that its pages must no longer be shown. Loading the document again
+// gives the pages under the new rules, or the reason why there are none.
+func (d *Document) IsOutdated() bool { return d.session.View().FileState(d.ref) != d.state }
 
 // reopenAfter is the time without a page request after which showing a document counts as opening it again.
 const reopenAfter = 10 * time.Minute

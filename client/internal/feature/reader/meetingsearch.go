@@ -207,12 +207,8 @@ func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, 
 // removeWithdrawnHits removes the hits in documents that were recalled, erased or made confidential since the search.
 // The page count then covers only the remaining hits, as in removeHiddenHits.
 func removeWithdrawnHits(s meeting.State, view session.View, m protocol.MeetingMatch) protocol.MeetingMatch {
-	left := slices.DeleteFunc(slices.Clone(m.Hits), func(h protocol.MeetingHit) bool {
-		d, _ := s.Contents[meeting.ItemID(h.Item)].Document(meeting.DocumentID(h.Document))
-		v, _ := d.Version(h.Version)
-		return index.IsWithdrawn(s, view.Roster.ErasedFiles, h) ||
-			(h.In == protocol.HitInPage && view.IsFileWithheld(cmp.Or(h.Hash, v.Hash)))
-	})
+	files := view.FileStatesIn(m.Meeting.ID)
+	left := slices.DeleteFunc(slices.Clone(m.Hits), func(h protocol.MeetingHit) bool { return index.IsWithdrawn(s, files, h) })
 	if len(left) < len(m.Hits) {
 		m.Hits = left
 		m.Pages = countPageHits(left)
@@ -259,6 +255,11 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 		then := map[string]meeting.State{}
 		for _, m := range found.Meetings {
 			then[m.Meeting.ID], _ = login.Session.CachedMeeting(m.Meeting.ID)
+			for _, h := range m.Hits {
+				if item, hash := index.FileOf(then[m.Meeting.ID], h); hash != "" { // so that a recall removes the excerpt
+					login.Session.Files.Watch(session.DocumentRef{Meeting: m.Meeting.ID, Item: item, Hash: hash})
+				}
+			}
 		}
 
 		svc.updateMeetingSearch(ctx, search, func() {
@@ -310,7 +311,7 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 			continue
 		}
 
-		texts := index.New(m).WithErased(view.Roster.ErasedFiles)
+		texts := index.New(m).WithFileStates(view.FileStatesIn(line.ID))
 		one := protocol.MeetingMatch{Meeting: line, Hits: texts.Find(m, view.Me.ID, search.query, protocol.MaxMeetingHits)}
 		if search.view.Phrase != "" {
 			author := index.Author{Person: view.Me.ID, Notes: s.CachedNotes(line.ID).TypedNotes()}
@@ -353,7 +354,8 @@ func searchableFiles(m meeting.State, view session.View, meetingID string) (out 
 	seen := map[string]bool{}
 	add := func(item meeting.ItemID, hash string, pages int, at protocol.MeetingHit) {
 		at.In = protocol.HitInPage
-		if !seen[hash] && !index.IsWithdrawn(m, view.Roster.ErasedFiles, at) {
+		at.Hash = hash
+		if !seen[hash] && !index.IsWithdrawn(m, view.FileStatesIn(meetingID), at) {
 			out = append(out, searchableFile{
 				ref:      session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash},
 				pages:    pages,

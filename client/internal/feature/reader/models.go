@@ -16,8 +16,7 @@ type View struct {
 	Position             agenda.Position
 	ItemRow              agenda.ItemRow
 	Document             agenda.DocumentRow
-	DocumentHash         string // hash of the displayed version; empty while Document.WithheldCode or IsErased is set
-	IsErased             bool   // the file of the displayed version was erased
+	DocumentHash         string // hash of the displayed version; empty while Document.File, which is its state, withholds it
 	Page                 int    // 1-based
 	PageCount            int
 	IsFollowingPresenter bool

@@ -94,8 +94,8 @@ func (c meetingContext) fillDocument(out *View) {
 	out.Page = pos.Place.Page
 	out.PageCount = shown.Pages
 
-	out.IsErased = c.View.Roster.ErasedFiles[shown.Hash]
-	if out.IsErased || out.Document.WithheldCode != "" {
+	out.Document.File = c.FileState(pos.Item, shown.Hash)
+	if out.Document.File.Withheld != "" {
 		out.DocumentHash = ""
 	}
 

@@ -164,7 +164,7 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 	m := view.Meetings[meetingID]
 	issued := issuedVersions(m, view.Me.ID)
 	for _, h := range search.hits {
-		if view.Roster.ErasedFiles[h.Hash] || view.IsFileWithheld(h.Hash) || handlingOf(m, h.Position.Item, h.Hash).IsConfidential() {
+		if !view.FileStatesIn(meetingID)(h.Position.Item, h.Hash).IsOrdinary() {
 			continue
 		}
 
@@ -333,7 +333,7 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 
 				seen[v.Hash] = true
 				pos := agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
-				if d.Handling.IsConfidential() {
+				if state := s.View().FileStatesIn(meetingID)(item, v.Hash); !state.IsOrdinary() && !state.IsErased() {
 					svc.updateSearch(ctx, meetingID, search, func() {
 						search.unsearchable = append(search.unsearchable, UnsearchableDocument{
 							Item:           item,

@@ -93,7 +93,7 @@ func (a *App) storablePage() (view *pageview.PageView, hash string) {
 	if !ok || a.Shell.IsBallotShown() || a.Shell.IsCovered() || a.Shell.Host.Stack.Depth() > 0 {
 		return nil, ""
 	}
-	if v := a.Reader.View(r.MeetingID()); r.ShowsOnlyPage() && !v.ItemRow.Restricted && !v.Document.Handling.IsConfidential() {
+	if v := a.Reader.View(r.MeetingID()); r.ShowsOnlyPage() && !v.ItemRow.Restricted && v.Document.File.IsOrdinary() {
 		hash = v.DocumentHash
 	}
 	return r.PageView(), hash

@@ -36,8 +36,8 @@ const SearchDebounceDelay = 450 * time.Millisecond
 type Document interface {
 	pageview.Source
 	Hash() string
-	// IsWithheld reports whether the document may no longer be shown. Loading it again gives the reason.
-	IsWithheld() bool
+	// IsOutdated reports whether these pages may no longer be shown. Loading the document again gives new ones, or the reason.
+	IsOutdated() bool
 	Outline() []protocol.OutlineEntry
 	// AllowsCopyingText reports whether the author of the document allows copying its text.
 	AllowsCopyingText() bool

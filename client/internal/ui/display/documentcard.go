@@ -9,7 +9,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/protocol"
+	"phonghop/shared/domain/meeting"
 )
 
 // DocumentCard builds the card of a document, including its download progress.
@@ -36,7 +36,7 @@ func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyn
 	}
 
 	switch {
-	case d.IsErased:
+	case d.File.IsErased():
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("erase.chip"), widget.ChipNeutral)}
 	case d.Progress.IsComplete(): // the usual state needs no chip
 	case d.Progress.CachedPages > 0:
@@ -56,13 +56,15 @@ func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyn
 // ConfidentialLabel returns the short label of a confidential document, or "" for an ordinary one.
 func ConfidentialLabel(d agenda.DocumentRow) string {
 	switch {
-	case d.WithheldCode == protocol.CodeRecalled:
+	case d.File.Withheld == meeting.Recalled:
 		return i18n.T("handling.recalled")
-	case d.Handling.Grade != "":
+	case d.File.Withheld == meeting.ConfidentialElsewhere, d.File.Withheld == meeting.HeldAfterRestore:
+		return i18n.T("reader.withheld")
+	case d.File.Handling.Grade != "":
 		return i18n.T("handling.label_secret")
-	case d.Handling.NoOffline:
+	case d.File.Handling.NoOffline:
 		return i18n.T("handling.label_online")
-	case d.Handling.IsConfidential():
+	case d.File.Handling.IsConfidential():
 		return i18n.T("handling.title")
 	}
 

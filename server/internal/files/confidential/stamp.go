@@ -1,12 +1,10 @@
 package confidential
 
 import (
-	"context"
 	"strings"
 
 	"phonghop/server/internal/files/document"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 var gradeByStamp = map[string]meeting.Grade{
@@ -15,23 +13,14 @@ var gradeByStamp = map[string]meeting.Grade{
 	"TUYỆT MẬT": meeting.GradeAbsoluteSecret,
 }
 
-// FindStamp returns the grade of a secrecy stamp in the text of a document's first pages, or "". isPending is true
-// if it found none, and one of these pages is a scan that has not been recognised yet.
-func (s *Service) FindStamp(ctx context.Context, hash string) (grade meeting.Grade, isPending bool) {
-	for page := 1; page <= protocol.StampPages; page++ {
-		text, err := s.documents.Text(ctx, hash, page)
-		if err != nil {
-			break // there is no such page; and a mere warning must not fail an upload
-		}
-		isPending = isPending || text.Scan == document.ScanPending
-		for _, line := range text.Lines {
-			if grade := stampInLine(line.Words, text.IsRecognized()); grade != "" {
-				return grade, false
-			}
+// StampOnPage returns the grade of a secrecy stamp in the text of a page, or "".
+func StampOnPage(text document.Text) meeting.Grade {
+	for _, line := range text.Lines {
+		if grade := stampInLine(line.Words, text.IsRecognized()); grade != "" {
+			return grade
 		}
 	}
-
-	return "", isPending
+	return ""
 }
 
 // stampInLine looks for a grade that stands alone in capitals, or follows "Độ mật:". Words such as "BẢO MẬT" and

@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 
+	"phonghop/server/internal/files/signature/trust"
 	"phonghop/server/internal/store/blob"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -151,4 +152,21 @@ type Renderer interface {
 	Draw(ctx context.Context, file string, page, width int, tile Rect) (Image, error)
 	// Text returns the text of a page.
 	Text(ctx context.Context, file string, page int) (Text, error)
+}
+
+// Processor is the part of a Service that returns nothing of a stored file's content. Package gate is the way to that.
+type Processor interface {
+	Upload(ctx context.Context, name string, r io.Reader) (Document, error)
+	ResumeUpload(ctx context.Context, key, name string, from, size int64, r io.Reader, interrupt func()) (Document, error)
+	UploadProgress(ctx context.Context, key string) (UploadProgress, error)
+	AbortUpload(ctx context.Context, key string) error
+	RecordUploader(ctx context.Context, hash, person string) error
+	UploadedBy(ctx context.Context, hash, person string) (bool, error)
+	Size(ctx context.Context, hash string) (pages int, bytes int64, err error)
+
+	MkdirTemp() (string, error)
+	ConvertToDOCX(ctx context.Context, data []byte) ([]byte, error)
+	Preview(ctx context.Context, pdf []byte, page, width int) (img Image, pages int, err error)
+	Trust() *trust.Store
+	CheckTrust(ctx context.Context, signature *Signature)
 }

@@ -71,7 +71,8 @@ type Document struct {
 	Info      Info
 }
 
-// Service stores and renders documents. It is safe for concurrent use. The caller must check access rights.
+// Service stores and renders documents. It is safe for concurrent use. It checks no permissions and no handling rules, so
+// only packages gate and erasure use it; all others get a Processor.
 type Service struct {
 	config          Config
 	tempDir         string
@@ -346,6 +347,12 @@ func (s *Service) loadRecord(ctx context.Context, hash string) (Record, error) {
 // Document returns a document's record, or a *Refusal with CodeNotFound. The caller must not modify its Info.
 func (s *Service) Document(ctx context.Context, hash string) (Record, error) {
 	return s.loadRecord(ctx, hash)
+}
+
+// Size returns a document's number of pages and bytes. It fails as Document does.
+func (s *Service) Size(ctx context.Context, hash string) (pages int, bytes int64, err error) {
+	record, err := s.loadRecord(ctx, hash)
+	return record.Info.PageCount(), record.SizeBytes, err
 }
 
 // RecordUploader durably records that a person uploaded the document.

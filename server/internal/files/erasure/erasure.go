@@ -21,6 +21,7 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/store/kvstore"
@@ -34,6 +35,7 @@ import (
 type Config struct {
 	Registry  *engine.Registry
 	Documents *document.Service
+	Gate      *gate.Gate
 	KV        kvstore.Store
 	Notes     privatenotes.Store
 	Mail      mailqueue.Store

@@ -11,6 +11,7 @@ import (
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
 )
 
 // officialRequests asks the chairs to approve each submitted document, and the signers to sign each approved one. The
@@ -19,7 +20,7 @@ import (
 func (s Service) officialRequests(state meeting.State, room roster.State, now time.Time) (out []request) {
 	for _, ref := range state.RecordedOfficialRefs() {
 		v := meeting.OfficialVersion{Ref: ref, Version: state.OfficialDocument(ref).Latest()}
-		if room.ErasedFiles[v.LatestFile().Hash] {
+		if s.Gate.State(protocol.FileRef{Hash: v.LatestFile().Hash}).IsErased() {
 			continue
 		}
 

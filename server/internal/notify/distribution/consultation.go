@@ -75,9 +75,7 @@ func (s Service) title(state meeting.State) string {
 		return ""
 	}
 
-	isConfidential := func(d meeting.Document) bool {
-		return d.Handling.IsConfidential() || s.Registry.Confidential().IsConfidential(d.LatestVersion().Hash)
-	}
+	isConfidential := func(d meeting.Document) bool { return s.Gate.IsConfidential(d.LatestVersion().Hash) }
 	if state.Purpose == meeting.ForOpinions && slices.ContainsFunc(state.Contents[meeting.ConsultationItem].Documents, isConfidential) {
 		return ""
 	}

@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/datefmt"
@@ -41,9 +41,9 @@ const (
 
 // Service queues the e-mails for issued documents. It has no state, and is safe for concurrent use.
 type Service struct {
-	Registry  *engine.Registry
-	Documents *document.Service
-	Mail      *mailqueue.Service
+	Registry *engine.Registry
+	Gate     *gate.Gate
+	Mail     *mailqueue.Service
 }
 
 // Jobs returns the jobs that queue the e-mails of issued documents and of requests.
@@ -198,7 +198,7 @@ func (s Service) drop(ctx context.Context, unsent []mailqueue.Delivery) error {
 // external servers.
 func (s Service) isAttached(state meeting.State, v meeting.OfficialVersion) bool {
 	file := v.LatestFile()
-	return state.RestrictedItemOf(v.Ref) == "" && file.Bytes <= maxAttachmentBytes && !s.Registry.Confidential().IsConfidential(file.Hash)
+	return state.RestrictedItemOf(v.Ref) == "" && file.Bytes <= maxAttachmentBytes && !s.Gate.IsConfidential(file.Hash)
 }
 
 // Attachment returns the latest file of a version, or nil if it is restricted or too large for e-mail.
@@ -207,7 +207,12 @@ func (s Service) Attachment(ctx context.Context, state meeting.State, v meeting.
 		return nil, nil
 	}
 
-	f, err := s.Documents.Open(ctx, v.LatestFile().Hash)
+	file, err := s.Gate.OpenOrdinary(ctx, v.LatestFile().Hash)
+	if err != nil {
+		return nil, err
+	}
+
+	f, err := file.Open(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -273,7 +278,7 @@ func (s Service) isOfConfidentialDraft(state meeting.State, ref meeting.Official
 	return exists && slices.ContainsFunc(content.MatterOf(vote).Votes, func(v meeting.Voting) bool {
 		draft, _ := content.Document(v.Plan.About.Document)
 		version, _ := draft.Version(v.TextVersion)
-		return draft.Handling.IsConfidential() || s.Registry.Confidential().IsConfidential(version.Hash)
+		return s.Gate.IsConfidential(version.Hash)
 	})
 }
 

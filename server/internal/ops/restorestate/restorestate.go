@@ -81,6 +81,9 @@ func (s *State) update(ctx context.Context, change func(*record) bool) error {
 // BackupAt returns when the restored backup was made, or the zero time.
 func (s *State) BackupAt() time.Time { return s.get().BackupAt }
 
+// RestoredAt returns when the room was last restored, or the zero time.
+func (s *State) RestoredAt() time.Time { return s.get().RestoredAt }
+
 // announcementPeriod is how long after a restore the room tells its users about it.
 const announcementPeriod = 7 * 24 * time.Hour
 

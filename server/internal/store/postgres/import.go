@@ -79,6 +79,12 @@ var importTables = []tableImport{
 		convert: convertPageRow,
 	},
 	{source: "page", target: "search_index", columns: []string{"document", "number", "text"}, convert: convertSearchRow},
+	{
+		source: "delivery",
+		columns: []string{
+			"hash", "person", "device", "meeting", "item", "task", "watermarked", "name", "device_name", "at", "downloaded", "deleted_at",
+		},
+	},
 	{source: "previous_epoch_position", columns: []string{"person", "stream", "seq"}},
 	{source: "setting", columns: []string{"name", "value"}},
 }

@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/postgres"
@@ -121,4 +122,11 @@ func TestSearchIndexOfAnotherVersionIsRebuilt(t *testing.T) {
 
 	server.ExecInDatabaseAtURL(t, url, `DELETE FROM search_index; INSERT INTO setting VALUES ('search_index_version', '0')`)
 	storetest.CheckNearMissSample(t, openAt(t, url).Documents())
+}
+
+func TestDeliveries(t *testing.T) {
+	storetest.RunDeliveryStoreTests(t, func(t *testing.T) func() gate.DeliveryStore {
+		open := newDatabaseReopenFunc(t)
+		return func() gate.DeliveryStore { return open().Deliveries() }
+	})
 }

@@ -6,6 +6,7 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/storetest"
 )
@@ -63,4 +64,11 @@ func fileSize(t testing.TB, path string) int64 {
 		t.Fatal(err)
 	}
 	return info.Size()
+}
+
+func TestDeliveries(t *testing.T) {
+	storetest.RunDeliveryStoreTests(t, func(t *testing.T) func() gate.DeliveryStore {
+		open := newDatabaseReopenFunc(t)
+		return func() gate.DeliveryStore { return open().Deliveries() }
+	})
 }

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
@@ -25,6 +26,7 @@ import (
 // AuditHandler serves the audit log to auditors and its sign-ins to administrators, and accepts the reports of devices.
 type AuditHandler struct {
 	*audittrail.Trail
+	Gate       *gate.Gate
 	Forwarding func() *protocol.AuditForwarding // may be nil
 	Translator *httpx.Translator
 	Now        func() time.Time
@@ -130,11 +132,8 @@ func (h *AuditHandler) addAlerts(r httpx.Request, page *protocol.AuditLog) error
 // findWithoutSecretNames is like audit.Log.Find, but hides the name of each file that has a grade, and skips the records
 // that match only by that name. This cannot be done when a record is written: a file is uploaded before it is graded.
 func (h *AuditHandler) findWithoutSecretNames(ctx context.Context, q audit.Query) (found []protocol.AuditRecord, err error) {
-	isSecret := map[string]bool{}
+	isSecret := h.Gate.SecretFiles()
 	words := q.SearchWords()
-	for _, f := range h.Registry.Confidential().SecretFiles() {
-		isSecret[f.Hash] = true
-	}
 
 	for {
 		records, err := h.Log.Find(ctx, q)

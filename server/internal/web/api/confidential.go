@@ -10,6 +10,12 @@ import (
 func (h *DocumentHandler) registerConfidential(r *httpx.Router) {
 	httpx.Handle(r, protocol.ListDeliveries, h.listDeliveries,
 		httpx.Route{Summary: "List the devices that received a confidential document"})
+	httpx.Handle(r, protocol.GetFileStates, h.serveFileStates,
+		httpx.Route{Summary: "Get the states of this device's files", Routine: true})
+	httpx.Handle(r, protocol.ListRecalls, h.listRecalls,
+		httpx.Route{Summary: "List the removed documents whose rules still apply", Allow: h.mayPrepareMeetings})
+	httpx.Handle(r, protocol.LiftRecall, h.liftRecall,
+		httpx.Route{Summary: "Lift the rules of a removed document", Allow: h.mayPrepareMeetings})
 	httpx.Handle(r, protocol.ConfirmRecall, h.confirmRecall,
 		httpx.Route{Summary: "Confirm that this device deleted recalled files", Routine: true})
 	httpx.Handle(r, protocol.GetSecretRegister, h.serveSecretRegister,
@@ -20,38 +26,41 @@ func (h *DocumentHandler) registerConfidential(r *httpx.Router) {
 		httpx.Route{Summary: "Declare or end the independent LAN mode", Role: roster.Administrator})
 }
 
-// listDeliveries tells a meeting's secretaries and chairs which devices received a confidential document, and which have
-// confirmed its recall.
-func (h *DocumentHandler) listDeliveries(r httpx.Request) (out protocol.Deliveries, err error) {
-	id := r.PathValue("meeting")
+func (h *DocumentHandler) listDeliveries(r httpx.Request) (protocol.Deliveries, error) {
 	item := meeting.ItemID(r.PathValue("item"))
+	return h.Gate.Deliveries(r.Context(), r.Caller.Person.ID, r.PathValue("meeting"), item, meeting.DocumentID(r.PathValue("document")))
+}
 
-	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, r.Caller, id)
-	if err != nil {
-		return out, err
+func (h *DocumentHandler) serveFileStates(r httpx.Request, body protocol.FileStatesRequest) (protocol.FileStates, error) {
+	if max(len(body.Files), len(body.Stored)) > protocol.MaxFilesPerRequest {
+		return protocol.FileStates{}, httpx.NewBadRequestError("files, stored")
 	}
-	if me := state.People[r.Caller.Person.ID]; !me.HasRole(meeting.Secretary) && !me.HasRole(meeting.Chair) {
-		return out, httpx.ErrNotAllowed
-	}
-
-	doc, ok := state.Contents[item].Document(meeting.DocumentID(r.PathValue("document")))
-	if !ok {
-		return out, httpx.ErrNotFound
-	}
-
-	var hashes []string
-	for _, v := range doc.Versions {
-		hashes = append(hashes, v.Hash)
-	}
-
-	return protocol.Deliveries{Devices: h.Confidential.Deliveries(id, item, hashes...)}, nil
+	return h.Gate.FileStates(r.Context(), recipientOf(r.Caller), body)
 }
 
 func (h *DocumentHandler) confirmRecall(r httpx.Request, body protocol.RecallConfirmation) error {
-	if len(body.Hashes) > protocol.MaxRecalledFiles {
-		return httpx.NewBadRequestError("hashes")
+	if len(body.Deleted) > protocol.MaxFilesPerRequest {
+		return httpx.NewBadRequestError("deleted")
 	}
-	return h.Confidential.ConfirmRecall(r.Context(), r.Caller.ID(), r.Caller.Session.Device.ID, body.Hashes)
+	return h.Gate.ConfirmDeletion(r.Context(), recipientOf(r.Caller), body.Deleted)
+}
+
+func (h *DocumentHandler) listRecalls(r httpx.Request) (protocol.Recalls, error) {
+	return h.Gate.Recalls(r.Context(), r.Caller.Person.ID)
+}
+
+func (h *DocumentHandler) liftRecall(r httpx.Request) (out protocol.Recalls, err error) {
+	id := r.PathValue("meeting")
+	if _, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, r.Caller, id); err != nil {
+		return out, err
+	}
+
+	lift := meeting.LiftRecall{Item: meeting.ItemID(r.PathValue("item")), Document: meeting.DocumentID(r.PathValue("document"))}
+	if err := h.Registry.ExecuteTrusted(r.Context(), id, r.Caller.Person.ID, lift); err != nil {
+		return out, err
+	}
+
+	return h.listRecalls(r)
 }
 
 // isStaff reports whether the caller administers or audits the room, or prepares a meeting.
@@ -64,13 +73,13 @@ func (h *DocumentHandler) mayPrepareMeetings(caller httpx.Caller) bool {
 }
 
 func (h *DocumentHandler) serveSecretRegister(r httpx.Request) (protocol.SecretRegister, error) {
-	return h.Confidential.Register(r.Context(), r.Caller.ID())
+	return h.Gate.Register(r.Context(), r.Caller.ID())
 }
 
 func (h *DocumentHandler) serveIndependentLAN(r httpx.Request) (protocol.IndependentLAN, error) {
-	return h.Confidential.LAN.Refresh(r.Context()), nil
+	return h.Gate.LAN.Refresh(r.Context()), nil
 }
 
 func (h *DocumentHandler) declareIndependentLAN(r httpx.Request, body protocol.LANDeclaration) (protocol.IndependentLAN, error) {
-	return h.Confidential.LAN.Declare(r.Context(), body.Declared, r.Caller.Person.Name)
+	return h.Gate.LAN.Declare(r.Context(), body.Declared, r.Caller.Person.Name)
 }

@@ -18,8 +18,8 @@ import (
 	"phonghop/server/internal/admission"
 	"phonghop/server/internal/export"
 	"phonghop/server/internal/files/annotate"
-	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/ink"
@@ -53,9 +53,9 @@ func (h *DocumentHandler) registerDocumentExport(r *httpx.Router) {
 		httpx.Route{Summary: "Convert the marks of an annotated copy to strokes", Consumes: "pdf", Routine: true})
 }
 
-// withModifiedDocumentCopy calls write to produce a modified copy of a document in a temporary file. It passes the
-// file to the function use, and then deletes the file. Only one document is rewritten at a time.
-func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
+// withModifiedDocumentCopy calls write to produce a modified copy of a document in a temporary file. If write is nil, the
+// copy has only the watermark. It passes the file to the function use, and then deletes the file. Only one document is rewritten at a time.
+func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, source gate.File,
 	write func(ctx context.Context, file, out string) error, use func(ctx context.Context, result *os.File) error) error {
 	httpx.SetDeadlines(r.Writer, exportTimeout, httpx.ResponseTimeout)
 	ctx, cancel := context.WithTimeout(r.Context(), exportTimeout)
@@ -67,11 +67,10 @@ func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
 	}
 	defer ticket.Close()
 
-	file, err := h.Documents.Open(ctx, hash)
+	record, err := source.Record(ctx)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = file.Close() }() // read-only
 
 	folder, err := h.Documents.MkdirTemp()
 	if err != nil {
@@ -79,13 +78,22 @@ func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
 	}
 	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
 
-	if err := document.CheckTempSpace(folder, 2*file.SizeBytes); err != nil { // a watermarked and an annotated copy
+	if err := document.CheckTempSpace(folder, 2*record.SizeBytes); err != nil { // a watermarked and an annotated copy
 		return err
 	}
 
-	out := filepath.Join(folder, "written.pdf")
-	if err := write(ctx, file.Name(), out); err != nil {
+	file, err := source.OpenCopy(ctx, filepath.Join(folder, "marked.pdf"))
+	if err != nil {
 		return err
+	}
+	defer func() { _ = file.Close() }() // read-only
+
+	out := file.Name()
+	if write != nil {
+		out = filepath.Join(folder, "written.pdf")
+		if err := write(ctx, file.Name(), out); err != nil {
+			return err
+		}
 	}
 
 	ticket.Release()
@@ -101,44 +109,36 @@ func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
 // exportAnnotated sends a document with the caller's private annotations (layer=private) or the shared ones
 // (layer=shared).
 func (h *DocumentHandler) exportAnnotated(r httpx.Request) error {
-	file, err := h.authorizeDocument(r, confidential.FormCopy)
+	file, err := h.openToSave(r, gate.FormCopy)
 	if err != nil {
 		return err
 	}
 
-	strokes, err := h.strokesForExport(r.Context(), r.Caller, r.PathValue("meeting"), r.PathValue("item"), file.hash, r.Query("layer"))
+	strokes, err := h.strokesForExport(r.Context(), r.Caller, fileRequest(r, gate.FormCopy).FileRef, r.Query("layer"))
 	if err != nil {
 		return err
 	}
 
-	title := cmp.Or(file.title, strings.TrimSuffix(file.name, filepath.Ext(file.name))) // the minutes have only a name
+	title := cmp.Or(file.Title, strings.TrimSuffix(file.Name, filepath.Ext(file.Name))) // the minutes have only a name
 	return h.sendCopy(r, file, exportFileName(protocol.SanitizeFileName(title)+".pdf", "kèm ghi chú"), strokes)
 }
 
 // sendCopy sends a copy of a document with annotations, and with the watermark if it is confidential.
-func (h *DocumentHandler) sendCopy(r httpx.Request, file readableFile, name string, strokes []annotate.Stroke) error {
-	return h.withModifiedDocumentCopy(r, file.hash, func(ctx context.Context, path, out string) error {
-		if file.rules.IsConfidential() {
-			path = out
-			if len(strokes) > 0 {
-				path += ".marked"
-			}
-			if err := h.Confidential.WriteMarkedCopy(ctx, path, file.hash, r.Caller.Person.Name); err != nil || path == out {
-				return err
-			}
+func (h *DocumentHandler) sendCopy(r httpx.Request, file gate.File, name string, strokes []annotate.Stroke) error {
+	var addStrokes func(ctx context.Context, path, out string) error
+	if len(strokes) > 0 || !file.IsWatermarked() {
+		addStrokes = func(ctx context.Context, path, out string) error {
+			return h.Annotator.Annotate(ctx, path, out, strokes)
 		}
-		return h.Annotator.Annotate(ctx, path, out, strokes)
-	}, func(_ context.Context, result *os.File) error {
-		// The export may have taken minutes, and the caller may have lost access during that time. Check access again.
-		var err error
-		if r.Caller, err = h.Auth.Reauthenticate(r.Request); err != nil {
-			return err
-		}
+	}
 
-		if now, err := h.authorizeDocument(r, confidential.FormCopy); err != nil {
+	return h.withModifiedDocumentCopy(r, file, addStrokes, func(ctx context.Context, result *os.File) error {
+		// The export may have taken minutes, and the caller may have lost access during that time.
+		if _, err := h.Auth.Reauthenticate(r.Request); err != nil {
 			return err
-		} else if now.rules != file.rules {
-			return &meeting.Refusal{Code: meeting.ChangedSinceRead, What: "document"}
+		}
+		if err := file.Recheck(ctx); err != nil {
+			return err
 		}
 
 		header := r.Writer.Header()
@@ -162,9 +162,10 @@ func exportFileName(name, change string) string {
 func (h *DocumentHandler) strokesForExport(
 	ctx context.Context,
 	caller httpx.Caller,
-	meetingID, item, hash, layer string,
+	file protocol.FileRef,
+	layer string,
 ) ([]annotate.Stroke, error) {
-	annotations, ok, err := h.Registry.Meetings().SharedAnnotations(ctx, caller.ID(), meetingID, item, hash)
+	annotations, ok, err := h.Registry.Meetings().SharedAnnotations(ctx, caller.ID(), file.Meeting, string(file.Item), file.Hash)
 	if err != nil {
 		return nil, err
 	}
@@ -178,15 +179,15 @@ func (h *DocumentHandler) strokesForExport(
 	case "shared":
 		shared = true
 	case "private":
-		if privateNotes, err = h.Notes.Notes(ctx, caller.ID(), meetingID); err != nil {
+		if privateNotes, err = h.Notes.Notes(ctx, caller.ID(), file.Meeting); err != nil {
 			return nil, err
 		}
 	default:
 		return nil, httpx.NewBadRequestError("layer")
 	}
 
-	out := speakingNoteIcon(privateNotes.SpeakingNote(meeting.ItemID(item)), caller.Person.Name, h.Now())
-	fileLayer := meeting.LayerID{Item: meeting.ItemID(item), Document: meeting.DocumentID(hash)} // see SPEC [W7]
+	out := speakingNoteIcon(privateNotes.SpeakingNote(file.Item), caller.Person.Name, h.Now())
+	fileLayer := meeting.LayerID{Item: file.Item, Document: meeting.DocumentID(file.Hash)} // see SPEC [W7]
 	for _, stroke := range privateNotes.Layer(fileLayer).StrokesOnPage(0) {
 		out = append(out, annotate.Stroke{Stroke: stroke, AuthorName: caller.Person.Name})
 	}
@@ -194,11 +195,13 @@ func (h *DocumentHandler) strokesForExport(
 	for _, documentID := range annotations.Documents {
 		strokes := annotations.StrokesByDocument[documentID]
 		if !shared {
-			strokes = privateNotes.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: documentID}).StrokesOnPage(0)
+			strokes = privateNotes.Layer(meeting.LayerID{Item: file.Item, Document: documentID}).StrokesOnPage(0)
 		}
 
 		placed, err := h.mapStrokesToVersion(
 			ctx,
+			caller,
+			file,
 			strokes,
 			annotations.HashesByVersion[documentID],
 			annotations.VersionByDocument[documentID],
@@ -259,6 +262,8 @@ func newMarginNote(id string, version int, x, width float64, text string) annota
 // later versions are omitted.
 func (h *DocumentHandler) mapStrokesToVersion(
 	ctx context.Context,
+	caller httpx.Caller,
+	file protocol.FileRef,
 	strokes []ink.Stroke,
 	files map[int]string,
 	version int,
@@ -266,8 +271,10 @@ func (h *DocumentHandler) mapStrokesToVersion(
 	mapsByVersion := map[int]reanchor.Map{}
 	unplacedPages := map[int][]int{}
 	for _, s := range strokes {
-		if _, ok := mapsByVersion[s.Version]; !ok && s.Version < version && h.Documents.CheckNotErased(files[s.Version]) == nil {
-			if mapsByVersion[s.Version], err = h.Documents.ReanchorMap(ctx, files[s.Version], files[version]); err != nil {
+		old := file
+		old.Hash = files[s.Version]
+		if _, ok := mapsByVersion[s.Version]; !ok && s.Version < version && h.Gate.State(old).Withheld == "" {
+			if mapsByVersion[s.Version], err = h.positionMap(ctx, caller, file, old.Hash); err != nil {
 				return nil, err
 			}
 		}
@@ -321,12 +328,12 @@ const (
 // rotatePages creates a new document that is a copy with rotated pages. Annotations remain on the original document and
 // are not copied.
 func (h *DocumentHandler) rotatePages(r httpx.Request) (out protocol.UploadResponse, err error) {
-	source, err := h.authorizeDocument(r, confidential.FormExact)
+	source, err := h.openToShow(r, gate.FormExact)
 	if err != nil {
 		return out, err
 	}
 
-	name := document.PDFName(source.name) // the result is always a PDF
+	name := document.PDFName(source.Name) // the result is always a PDF
 	body, err := httpx.ReadJSON[protocol.RotatePagesRequest](r)
 	if err != nil {
 		return out, err
@@ -336,7 +343,7 @@ func (h *DocumentHandler) rotatePages(r httpx.Request) (out protocol.UploadRespo
 	}
 
 	var d document.Document
-	err = h.withModifiedDocumentCopy(r, source.hash, func(ctx context.Context, file, out string) error {
+	err = h.withModifiedDocumentCopy(r, source, func(ctx context.Context, file, out string) error {
 		return h.Annotator.Rotate(ctx, file, out, body.Pages, body.Degrees)
 	}, func(ctx context.Context, result *os.File) error {
 		signed, err := annotate.IsSigned(result)
@@ -349,7 +356,7 @@ func (h *DocumentHandler) rotatePages(r httpx.Request) (out protocol.UploadRespo
 		if _, err := result.Seek(0, io.SeekStart); err != nil {
 			return err
 		}
-		if d, err = h.Documents.Upload(ctx, name, result); err != nil {
+		if d, err = source.StoreDerived(ctx, gate.TurnedCopy, name, result); err != nil {
 			return err
 		}
 

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"image"
 	"io"
 	"log/slog"
 	"math"
@@ -17,8 +16,8 @@ import (
 	"phonghop/server/internal/admission"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/engine/privatenotes"
-	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -29,26 +28,16 @@ import (
 
 // DocumentHandler serves uploaded documents: uploads, downloads, page images, annotated copies and search.
 type DocumentHandler struct {
-	Auth         *httpx.Authenticator
-	Audit        *audittrail.Trail
-	Registry     *engine.Registry
-	Documents    *document.Service
-	Confidential *confidential.Service
-	Notes        *privatenotes.Service
-	Annotator    Annotator
-	Admission    *admission.Controller
-	Log          *slog.Logger
-	Now          func() time.Time
-
-	compressedTexts compressedTextCache
-}
-
-// readableFile is a file that the caller may get. If rules is confidential, they may get only watermarked pages of it.
-type readableFile struct {
-	hash, name string
-	title      string // see engine.FoundFile
-	rules      meeting.Handling
-	request    confidential.Request
+	Auth      *httpx.Authenticator
+	Audit     *audittrail.Trail
+	Registry  *engine.Registry
+	Documents document.Processor
+	Gate      *gate.Gate
+	Notes     *privatenotes.Service
+	Annotator Annotator
+	Admission *admission.Controller
+	Log       *slog.Logger
+	Now       func() time.Time
 }
 
 // Register adds the routes of h.
@@ -83,46 +72,52 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Get a tile of a page image of a task's file", Produces: "image/*"})
 }
 
-// authorizeDocument returns the file that the URL path identifies. It returns ErrNotFound if the caller may not read it,
-// and a refusal if it is confidential and not available in this form. It records the delivery of a confidential file.
-func (h *DocumentHandler) authorizeDocument(r httpx.Request, form confidential.Form) (readableFile, error) {
-	return h.authorizeFile(r, r.PathValue("hash"), form)
+func recipientOf(caller httpx.Caller) gate.Recipient {
+	return gate.Recipient{Person: caller.Person, Device: caller.Session.Device}
 }
 
-// authorizeFile is like authorizeDocument for any file of the item or task in the URL path.
-func (h *DocumentHandler) authorizeFile(r httpx.Request, hash string, form confidential.Form) (f readableFile, err error) {
-	f.hash = hash
-	var found engine.FoundFile
-
-	var ok bool
-	if id := r.PathValue("task"); id != "" {
-		found.Name, ok, err = h.Registry.Tasks().MayReadFile(r.Context(), r.Caller.ID(), task.ID(id), f.hash)
-	} else {
-		found, ok, err = h.Registry.FileAccess().FindFile(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), f.hash)
-	}
-
-	if err != nil || !ok {
-		return f, cmp.Or(err, error(httpx.ErrNotFound))
-	}
-	if err := h.Documents.CheckNotErased(f.hash); err != nil { // before any cache of responses
-		return f, err
-	}
-
-	f.name = found.Name
-	f.title = found.Title
-	f.request = confidential.Request{
-		Meeting:            r.PathValue("meeting"),
-		Item:               meeting.ItemID(r.PathValue("item")),
-		Hash:               f.hash,
+// fileRequest asks for the file in the URL path, for the caller's device.
+func fileRequest(r httpx.Request, form gate.Form) gate.Request {
+	return gate.Request{
+		FileRef: protocol.FileRef{
+			Meeting: r.PathValue("meeting"),
+			Item:    meeting.ItemID(r.PathValue("item")),
+			Task:    task.ID(r.PathValue("task")),
+			Hash:    r.PathValue("hash"),
+		},
+		To:                 recipientOf(r.Caller),
 		Form:               form,
-		HasRules:           found.HasRules,
-		LacksHandlingParam: form != confidential.FormExact && r.Query(protocol.HandlingParam) != "1",
+		LacksHandlingParam: form != gate.FormExact && r.Query(protocol.HandlingParam) != "1",
 	}
-	if f.rules, err = h.Confidential.Check(f.request); err == nil && f.rules.IsConfidential() {
-		err = h.Confidential.RecordDelivery(r.Context(), f.request, r.Caller.Person, r.Caller.Session.Device)
-	}
+}
 
-	return f, err
+// openToShow opens the file in the URL path for an answer that stays in the app.
+func (h *DocumentHandler) openToShow(r httpx.Request, form gate.Form) (gate.File, error) {
+	return h.Gate.Open(r.Context(), fileRequest(r, form))
+}
+
+// openToSave opens the file in the URL path for an answer that becomes a file on the device.
+func (h *DocumentHandler) openToSave(r httpx.Request, form gate.Form) (gate.File, error) {
+	request := fileRequest(r, form)
+	request.IsSaved = true
+	return h.Gate.Open(r.Context(), request)
+}
+
+// openForPositions opens a file of which the caller's device gets no content.
+func (h *DocumentHandler) openForPositions(ctx context.Context, caller httpx.Caller, ref protocol.FileRef) (gate.File, error) {
+	return h.Gate.Open(ctx, gate.Request{FileRef: ref, To: gate.Recipient{Person: caller.Person}, Form: gate.FormPages})
+}
+
+// positionMap returns the map from another version of a document, with this hash, in the same place.
+func (h *DocumentHandler) positionMap(ctx context.Context, caller httpx.Caller, to protocol.FileRef, hash string) (reanchor.Map, error) {
+	from := to
+	from.Hash = hash
+	file, errNew := h.openForPositions(ctx, caller, to)
+	old, errOld := h.openForPositions(ctx, caller, from)
+	if err := cmp.Or(errNew, errOld); err != nil {
+		return reanchor.Map{}, err
+	}
+	return file.PositionMapFrom(ctx, old)
 }
 
 // setImmutableCacheHeaders lets native clients cache a response forever; the URL contains the content's hash, so the
@@ -139,50 +134,52 @@ func setImmutableCacheHeaders(r httpx.Request) {
 }
 
 func (h *DocumentHandler) serveDocumentFile(r httpx.Request) error {
-	file, err := h.authorizeDocument(r, confidential.FormCopy)
+	request := fileRequest(r, gate.FormCopy)
+	request.IsSaved = !r.URL.Query().Has(protocol.PrefetchParam) || r.Query("signature") != ""
+	file, err := h.Gate.Open(r.Context(), request)
 	if err != nil {
 		return err
 	}
 	if r.Query("signature") != "" {
 		return h.sendSignedVersion(r, file)
 	}
-	if file.rules.IsConfidential() {
-		return h.sendCopy(r, file, exportFileName(file.name, "có tên người nhận"), nil)
+	if file.IsWatermarked() {
+		return h.sendCopy(r, file, exportFileName(file.Name, "có tên người nhận"), nil)
 	}
 
-	f, err := h.Documents.Open(r.Context(), file.hash)
+	f, err := file.Open(r.Context())
 	if err != nil {
 		return err
 	}
 
-	sendFile(r, f, "application/pdf", "inline", document.PDFName(file.name))
+	sendFile(r, f, "application/pdf", "inline", document.PDFName(file.Name))
 	return nil
 }
 
 // sendSignedVersion sends the start of a file that one of its signatures covers.
-func (h *DocumentHandler) sendSignedVersion(r httpx.Request, file readableFile) error {
+func (h *DocumentHandler) sendSignedVersion(r httpx.Request, file gate.File) error {
 	number, err := intParam(r, "signature")
 	if err != nil {
 		return err
 	}
 
-	signatures, err := h.Documents.Signatures(r.Context(), file.hash)
+	signatures, err := file.Signatures(r.Context())
 	switch {
 	case err != nil:
 		return err
-	case file.rules.IsConfidential(): // it could not have a watermark
+	case file.IsWatermarked(): // it could not have a watermark
 		return httpx.ErrNotAllowed
 	case number < 1 || number > len(signatures) || signatures[number-1].SignedBytes == 0:
 		return httpx.ErrNotFound
 	}
 
-	f, err := h.Documents.Open(r.Context(), file.hash)
+	f, err := file.Open(r.Context())
 	if err != nil {
 		return err
 	}
 	defer func() { _ = f.Close() }() // read-only
 
-	name := exportFileName(document.PDFName(file.name), "lúc ký lần "+strconv.Itoa(number))
+	name := exportFileName(document.PDFName(file.Name), "lúc ký lần "+strconv.Itoa(number))
 	r.Writer.Header().Set("Content-Type", "application/pdf")
 	r.Writer.Header().Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(name))
 	serveLongContent(r, io.NewSectionReader(f, 0, signatures[number-1].SignedBytes))
@@ -193,12 +190,12 @@ func (h *DocumentHandler) sendSignedVersion(r httpx.Request, file readableFile) 
 // serveOriginalFile sends the office file that a document was converted from. It may contain hidden content such as
 // deleted text, so only people who prepare meetings may get it.
 func (h *DocumentHandler) serveOriginalFile(r httpx.Request) error {
-	file, err := h.authorizeDocument(r, confidential.FormExact)
+	file, err := h.openToSave(r, gate.FormExact)
 	if err != nil {
 		return err
 	}
 
-	f, name, err := h.Documents.OpenOriginal(r.Context(), file.hash)
+	f, name, err := file.OpenOriginal(r.Context())
 	if err != nil {
 		return err
 	}
@@ -219,23 +216,23 @@ func sendFile(r httpx.Request, f *document.File, contentType, disposition, name 
 }
 
 func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.DocumentInfo, err error) {
-	file, err := h.authorizeDocument(r, confidential.FormPages)
+	file, err := h.openToShow(r, gate.FormPages)
 	if err != nil {
 		return out, err
 	}
 
-	record, err := h.Documents.Document(r.Context(), file.hash)
+	record, err := file.Record(r.Context())
 	if err != nil {
 		return out, err
 	}
 
-	signatures, err := h.Documents.Signatures(r.Context(), file.hash)
+	signatures, err := file.Signatures(r.Context())
 	if err != nil {
 		return out, err
 	}
 
 	out = protocol.DocumentInfo{
-		Hash:       file.hash,
+		Hash:       file.Hash,
 		Pages:      record.Info.PageCount(),
 		Sizes:      make([][2]float64, 0, record.Info.PageCount()),
 		NoCopy:     record.Info.NoCopy,
@@ -246,18 +243,17 @@ func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.Docum
 		out.Sizes = append(out.Sizes, [2]float64{roundToHundredthOfPoint(size.W), roundToHundredthOfPoint(size.H)})
 	}
 
-	if file.rules.IsConfidential() { // the outline and the comments are part of the text
-		out.NoCopy = true
-		return out, nil
+	outline, err := file.Outline(r.Context())
+	if err != nil {
+		return out, err
 	}
 
 	out.Comments = document.ToProtocolComments(record.Info.Comments)
 	out.CommentCount = record.Info.CommentCount
-	outline := h.Documents.Outline(r.Context(), record)
 	out.Outline = outline.Entries
 
 	out.Provisional = outline.IsProvisional
-	if len(signatures) == 0 && !out.Provisional { // whether a signer is trusted can change
+	if len(signatures) == 0 && !out.Provisional && !file.IsWatermarked() { // whether a signer is trusted can change
 		setImmutableCacheHeaders(r)
 	}
 
@@ -307,7 +303,7 @@ func toProtocolTimestamp(s document.Signature) protocol.Timestamp {
 }
 
 func (h *DocumentHandler) servePageImage(r httpx.Request) error {
-	file, page, err := h.authorizePage(r, confidential.FormPages)
+	file, page, err := h.openPage(r, gate.FormPages)
 	if err != nil {
 		return err
 	}
@@ -317,16 +313,12 @@ func (h *DocumentHandler) servePageImage(r httpx.Request) error {
 		return err
 	}
 
-	img, err := h.Documents.Page(r.Context(), file.hash, page, width)
-	if err == nil && file.rules.IsConfidential() {
-		img, err = h.Confidential.MarkImage(r.Context(), img.Image, confidential.Tile{}, r.Caller.Person.Name, file.request)
-	}
-
+	img, err := file.Page(r.Context(), page, width)
 	return sendImage(r, img, err)
 }
 
 func (h *DocumentHandler) servePageTile(r httpx.Request) error {
-	file, page, err := h.authorizePage(r, confidential.FormPages)
+	file, page, err := h.openPage(r, gate.FormPages)
 	if err != nil {
 		return err
 	}
@@ -338,26 +330,7 @@ func (h *DocumentHandler) servePageTile(r httpx.Request) error {
 		}
 	}
 
-	width := params[0]
-	x := params[1]
-	y := params[2]
-
-	img, err := h.Documents.Tile(r.Context(), file.hash, page, width, x, y)
-	if err != nil || !file.rules.IsConfidential() {
-		return sendImage(r, img, err)
-	}
-
-	record, err := h.Documents.Document(r.Context(), file.hash)
-	if err != nil {
-		return err
-	}
-
-	tile := confidential.Tile{
-		PageSize: image.Pt(document.PixelSize(record.Info.PageSizes[page-1], width)),
-		Origin:   image.Pt(x, y).Mul(document.TileSize),
-	}
-	img, err = h.Confidential.MarkImage(r.Context(), img.Image, tile, r.Caller.Person.Name, file.request)
-
+	img, err := file.Tile(r.Context(), page, params[0], params[1], params[2])
 	return sendImage(r, img, err)
 }
 
@@ -379,12 +352,12 @@ func sendImage(r httpx.Request, img document.RenderedImage, err error) error {
 }
 
 func (h *DocumentHandler) serveRecognition(r httpx.Request) (out protocol.Recognition, err error) {
-	file, err := h.authorizeDocument(r, confidential.FormPages)
+	file, err := h.openToShow(r, gate.FormPages)
 	if err != nil {
 		return out, err
 	}
 
-	p, err := h.Documents.RecognitionProgress(r.Context(), file.hash)
+	p, err := file.Recognition(r.Context())
 	if err != nil {
 		return out, err
 	}
@@ -396,15 +369,15 @@ func (h *DocumentHandler) serveRecognition(r httpx.Request) (out protocol.Recogn
 		Running:    p.IsRunning,
 	}
 	if p.RecognizedCount+len(p.UnreadablePages) > 0 {
-		stamp, _ := h.Confidential.FindStamp(r.Context(), file.hash)
+		stamp, _ := h.Gate.FindStamp(r.Context(), file.Hash)
 		out.SecrecyStamp = string(stamp)
 	}
 
 	return out, nil
 }
 
-func (h *DocumentHandler) authorizePage(r httpx.Request, form confidential.Form) (file readableFile, page int, err error) {
-	if file, err = h.authorizeDocument(r, form); err != nil {
+func (h *DocumentHandler) openPage(r httpx.Request, form gate.Form) (file gate.File, page int, err error) {
+	if file, err = h.openToShow(r, form); err != nil {
 		return file, 0, err
 	}
 	page, err = strconv.Atoi(r.PathValue("page"))
@@ -432,45 +405,39 @@ const comparisonTimeout = 10 * time.Second
 // servePositionMap returns the data that converts positions in one version of a document to positions in the version
 // that the URL path identifies.
 func (h *DocumentHandler) servePositionMap(r httpx.Request) (out reanchor.Map, err error) {
-	file, err := h.authorizeDocument(r, confidential.FormPages)
-	if err != nil {
+	request := fileRequest(r, gate.FormPages)
+	if _, err := h.Gate.Open(r.Context(), request); err != nil {
 		return out, err
 	}
-
-	from := r.Query("from")
-	_, ok, err := h.Registry.FileAccess().MayReadFile(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), from)
-	if err == nil && !ok {
-		err = httpx.ErrNotFound
-	}
-	if err != nil {
-		return out, err
-	}
-
-	return compareVersions(r, from, file.hash, h.Documents.ReanchorMap)
+	return compareVersions(r, func(ctx context.Context) (reanchor.Map, error) {
+		return h.positionMap(ctx, r.Caller, request.FileRef, r.Query("from"))
+	})
 }
 
 // serveChanges quotes both versions, so the caller must be allowed to get the text of both.
 func (h *DocumentHandler) serveChanges(r httpx.Request) (out protocol.Changes, err error) {
-	authorize := func() error {
-		_, errNew := h.authorizeDocument(r, confidential.FormExact)
-		_, errOld := h.authorizeFile(r, r.Query("from"), confidential.FormExact)
-		return cmp.Or(errNew, errOld)
-	}
-	if err := authorize(); err != nil {
+	request := fileRequest(r, gate.FormExact)
+	file, err := h.Gate.Open(r.Context(), request)
+	if err != nil {
 		return out, err
 	}
 
-	out, err = compareVersions(r, r.Query("from"), r.PathValue("hash"), h.Documents.Changes)
-	return out, cmp.Or(err, authorize()) // access may have ended meanwhile
+	request.Hash = r.Query("from")
+	old, err := h.Gate.Open(r.Context(), request)
+	if err != nil {
+		return out, err
+	}
+
+	return compareVersions(r, func(ctx context.Context) (protocol.Changes, error) { return file.ChangesSince(ctx, old) })
 }
 
-// compareVersions calls compare with two hashes. After comparisonTimeout, it tells the client to try again.
-func compareVersions[V any](r httpx.Request, from, to string, compare func(context.Context, string, string) (V, error)) (out V, err error) {
+// compareVersions calls compare. After comparisonTimeout, it tells the client to try again.
+func compareVersions[V any](r httpx.Request, compare func(context.Context) (V, error)) (out V, err error) {
 	httpx.SetDeadlines(r.Writer, comparisonTimeout+httpx.ResponseTimeout, 0)
 	ctx, cancel := context.WithTimeout(r.Context(), comparisonTimeout)
 	defer cancel()
 
-	m, err := compare(ctx, from, to)
+	m, err := compare(ctx)
 	if errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil {
 		p := httpx.NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "the pages are still being read")
 		p.RetryAfter = 5

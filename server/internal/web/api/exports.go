@@ -113,7 +113,7 @@ func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportReque
 		Program:       h.ProgramVersion,
 		Registry:      d.Registry,
 		Documents:     d.Documents,
-		Confidential:  d.Confidential,
+		Gate:          d.Gate,
 		Device:        caller.Session.Device,
 		Notebooks:     d.Notes,
 		Ballots:       h.Ballots,
@@ -126,7 +126,7 @@ func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportReque
 			return h.Official.Extend(ctx, extender, request.Meeting, caller.Person.ID, v)
 		},
 		Strokes: func(ctx context.Context, item meeting.ItemID, hash string) ([]annotate.Stroke, error) {
-			return d.strokesForExport(ctx, caller, request.Meeting, string(item), hash, "private")
+			return d.strokesForExport(ctx, caller, protocol.FileRef{Meeting: request.Meeting, Item: item, Hash: hash}, "private")
 		},
 	}
 }

@@ -15,10 +15,12 @@ import (
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/integration"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -225,7 +227,20 @@ func (h *IntegrationHandler) serveFile(r httpx.Request) error {
 		return err
 	}
 
-	f, err := h.Documents.Documents.Open(r.Context(), listed.SHA256)
+	account := "service/" + r.Key.AccountID
+	file, err := h.Documents.Gate.OpenListed(r.Context(), gate.Request{
+		FileRef: protocol.FileRef{Meeting: r.PathValue("meeting"), Hash: listed.SHA256},
+		To: gate.Recipient{
+			Person: roster.Person{ID: roster.PersonID(account), Name: r.Key.Name},
+			Device: protocol.Device{ID: account, Name: "API"},
+		},
+		IsSaved: true,
+	})
+	if err != nil {
+		return err
+	}
+
+	f, err := file.Open(r.Context())
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,7 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/export"
-	"phonghop/server/internal/files/confidential"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/web/httpx"
@@ -22,16 +22,16 @@ import (
 
 // MeetingHandler serves meetings, their commands and their votes.
 type MeetingHandler struct {
-	Mail         *mailqueue.Service
-	Restore      *restorestate.State
-	Registry     *engine.Registry
-	AuditLog     *audit.Log
-	Accounts     *account.Service
-	Ballots      *ballotbox.Service                 // nil disables secret votes
-	Directory    Directory                          // nil on a single server
-	Alerts       func() *protocol.MaintenanceAlerts // may be nil
-	Confidential *confidential.Service
-	Approvals    *export.Approvals
+	Mail      *mailqueue.Service
+	Restore   *restorestate.State
+	Registry  *engine.Registry
+	AuditLog  *audit.Log
+	Accounts  *account.Service
+	Ballots   *ballotbox.Service                 // nil disables secret votes
+	Directory Directory                          // nil on a single server
+	Alerts    func() *protocol.MaintenanceAlerts // may be nil
+	Gate      *gate.Gate
+	Approvals *export.Approvals
 
 	ballotSemaphore chan struct{} // semaphore for secret ballots in progress
 }
@@ -83,7 +83,14 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	out.RestoredTo = h.Restore.RecentBackupAt(h.Registry.Now())
 	out.ExportRequests, _ = h.Approvals.CountWaiting(r.Context(), r.Caller.Person) // the list matters more than this count
 	out.NonMeetings = append(h.Registry.Catalog().List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Catalog().Shelves(r.Caller.ID())...)
-	out.Recalled = h.Confidential.RecalledFiles(r.Caller.ID(), r.Caller.Session.Device.ID)
+	out.FileStatesVersion = h.Gate.Version()
+	for _, list := range [][]protocol.MeetingSummary{out.Meetings, out.NonMeetings, out.Received} {
+		for i, m := range list {
+			list[i].Official = slices.DeleteFunc(m.Official, func(n protocol.OfficialNotice) bool {
+				return h.Gate.State(protocol.FileRef{Hash: n.Hash}).IsErased()
+			})
+		}
+	}
 
 	if h.Directory != nil {
 		out.OtherRooms = h.Directory.RemoteMeetings(r.Caller.Person.ID)

@@ -10,13 +10,12 @@ import (
 
 	"phonghop/server/internal/admission"
 	"phonghop/server/internal/export/notespdf"
-	"phonghop/server/internal/files/confidential"
-	"phonghop/shared/domain/reanchor"
-	"phonghop/shared/notesummary"
-
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/notesummary"
 	"phonghop/shared/protocol"
 )
 
@@ -79,7 +78,13 @@ func (h *DocumentHandler) exportNoteSummary(r httpx.Request) error {
 	}
 	defer ticket.Close()
 
-	files := &notedFiles{DocumentHandler: h, request: r, ticket: ticket, granted: map[audittrail.File]notespdf.Access{}}
+	files := &notedFiles{
+		DocumentHandler: h,
+		request:         r,
+		ticket:          ticket,
+		granted:         map[protocol.FileRef]gate.File{},
+		byHash:          map[string]gate.File{},
+	}
 	return sendGenerated(r, summary.FileName(), func(w io.Writer) error {
 		defer ticket.Release()
 		if err := summary.Write(ctx, w, files); err != nil {
@@ -105,7 +110,8 @@ func (h *DocumentHandler) collectNotes(ctx context.Context, r httpx.Request) (ou
 	source := m.NoteSource(own)
 	items := source.Collect(func(layer meeting.LayerID, d meeting.Document) []notesummary.Page {
 		return source.Pages(layer, d, func(old meeting.Version) reanchor.Map {
-			anchors, _ := h.Documents.ReanchorMap(ctx, old.Hash, d.LatestVersion().Hash) // without it, notes keep their version
+			latest := protocol.FileRef{Meeting: id, Item: layer.Item, Hash: d.LatestVersion().Hash}
+			anchors, _ := h.positionMap(ctx, r.Caller, latest, old.Hash) // without it, notes keep their version
 			return anchors
 		})
 	})
@@ -118,34 +124,33 @@ type notedFiles struct {
 	*DocumentHandler
 	request httpx.Request
 	ticket  *admission.Ticket
-	granted map[audittrail.File]notespdf.Access
+	granted map[protocol.FileRef]gate.File
+	byHash  map[string]gate.File // those whose pages are quoted
 }
 
 func (f *notedFiles) Access(ctx context.Context, item meeting.ItemID, hash string) notespdf.Access {
-	file := audittrail.File{Meeting: f.request.PathValue("meeting"), Item: string(item), Hash: hash}
-	if _, ok := f.granted[file]; !ok {
-		f.granted[file] = f.currentAccess(ctx, file)
+	request := gate.Request{
+		FileRef: protocol.FileRef{Meeting: f.request.PathValue("meeting"), Item: item, Hash: hash},
+		To:      recipientOf(f.request.Caller),
+		Form:    gate.FormCopy,
+		IsSaved: true,
 	}
-	return f.granted[file]
-}
+	isQuoted := f.Gate.State(request.FileRef).IsOrdinary()
+	if !isQuoted {
+		request.To.Device = protocol.Device{} // only the notes are written
+	}
 
-func (f *notedFiles) currentAccess(ctx context.Context, file audittrail.File) notespdf.Access {
-	found, ok, err := f.Registry.FileAccess().FindFile(ctx, f.request.Caller.ID(), file.Meeting, file.Item, file.Hash)
-	rules, refusal := f.Confidential.Check(confidential.Request{
-		Meeting:  file.Meeting,
-		Item:     meeting.ItemID(file.Item),
-		Hash:     file.Hash,
-		Form:     confidential.FormCopy,
-		HasRules: found.HasRules,
-	})
-
-	switch {
-	case !ok || cmp.Or(err, refusal, f.Documents.CheckNotErased(file.Hash)) != nil:
+	file, err := f.Gate.Open(ctx, request)
+	if err != nil {
 		return notespdf.Nothing
-	case rules.IsConfidential():
+	}
+
+	f.granted[request.FileRef] = file
+	if file.IsWatermarked() || !isQuoted {
 		return notespdf.NotesOnly
 	}
 
+	f.byHash[hash] = file
 	return notespdf.NotesAndPages
 }
 
@@ -155,12 +160,12 @@ func (f *notedFiles) confirmAndRecord(ctx context.Context) error {
 		return err
 	}
 
-	for file, access := range f.granted {
-		if f.currentAccess(ctx, file) != access {
-			return &meeting.Refusal{Code: meeting.ChangedSinceRead, What: "document"}
+	for ref, file := range f.granted {
+		if file.Recheck(ctx) != nil {
+			return cmp.Or(ctx.Err(), error(&meeting.Refusal{Code: meeting.ChangedSinceRead, What: "document"}))
 		}
-		if access == notespdf.NotesAndPages {
-			f.Audit.RecordExcerpt(f.request.Request, file)
+		if !file.IsWatermarked() {
+			f.Audit.RecordExcerpt(f.request.Request, audittrail.File{Meeting: ref.Meeting, Item: string(ref.Item), Hash: ref.Hash})
 		}
 	}
 
@@ -172,13 +177,13 @@ func (f *notedFiles) Content(ctx context.Context, p notesummary.Page) (notesumma
 		return notesummary.Content{}, err
 	}
 
-	record, err := f.Documents.Document(ctx, p.Hash)
+	record, err := f.byHash[p.Hash].Record(ctx)
 	if err != nil || p.Page > record.Info.PageCount() {
 		return notesummary.Content{}, err
 	}
 
 	size := record.Info.PageSizes[p.Page-1]
-	words, err := f.Documents.Text(ctx, p.Hash, p.Page)
+	words, err := f.byHash[p.Hash].Text(ctx, p.Page)
 	return notesummary.Content{
 		Width:  float64(size.W),
 		Height: float64(size.H),
@@ -188,7 +193,7 @@ func (f *notedFiles) Content(ctx context.Context, p notesummary.Page) (notesumma
 }
 
 func (f *notedFiles) Image(ctx context.Context, p notesummary.Page) (image.Image, error) {
-	rendered, err := f.Documents.Page(ctx, p.Hash, p.Page, protocol.WidthLarge)
+	rendered, err := f.byHash[p.Hash].Page(ctx, p.Page, protocol.WidthLarge)
 	if err != nil {
 		return nil, err
 	}

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 
 	"phonghop/server/internal/admission"
-	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/protocol"
 )
@@ -17,7 +17,7 @@ import (
 // readAnnotatedCopy returns the marks of an annotated copy as strokes. It stores nothing: the client adds them to the
 // person's notes, with the commands that it uses for its own strokes. See [H22d].
 func (h *DocumentHandler) readAnnotatedCopy(r httpx.Request) (out protocol.ImportedNotes, err error) {
-	file, err := h.authorizeDocument(r, confidential.FormExact)
+	file, err := h.openToShow(r, gate.FormExact)
 	if err != nil {
 		return out, err
 	}
@@ -53,7 +53,7 @@ func (h *DocumentHandler) readAnnotatedCopy(r httpx.Request) (out protocol.Impor
 		return out, err
 	}
 
-	original, err := h.Documents.Open(ctx, file.hash)
+	original, err := file.Open(ctx)
 	if err != nil {
 		return out, err
 	}

@@ -1,19 +1,13 @@
 package api
 
 import (
-	"bytes"
-	"compress/gzip"
-	"context"
-	"encoding/json"
 	"errors"
 	"strconv"
-	"sync"
 
-	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/protocol"
-	"phonghop/shared/textrun"
 )
 
 func (h *DocumentHandler) registerPageText(r *httpx.Router) {
@@ -26,12 +20,12 @@ func (h *DocumentHandler) registerPageText(r *httpx.Router) {
 }
 
 func (h *DocumentHandler) servePageText(r httpx.Request) error {
-	file, page, err := h.authorizePage(r, confidential.FormExact)
+	file, page, err := h.openPage(r, gate.FormExact)
 	if err != nil {
 		return err
 	}
 
-	text, err := h.compressedText(r.Context(), pageKey{file.hash, page})
+	text, err := file.CompressedText(r.Context(), page)
 	if err != nil {
 		return err
 	}
@@ -51,7 +45,7 @@ func (h *DocumentHandler) servePageText(r httpx.Request) error {
 
 // serveTextRun sends a textrun.Run that starts at the page in the URL path.
 func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
-	file, first, err := h.authorizePage(r, confidential.FormExact)
+	file, first, err := h.openPage(r, gate.FormExact)
 	if err != nil {
 		return err
 	}
@@ -59,7 +53,7 @@ func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
 	var body []byte
 	isFinal := true
 	for i := 0; i < protocol.TextRunPages && len(body) < protocol.TextRunBytes; i++ {
-		text, err := h.compressedText(r.Context(), pageKey{file.hash, first + i})
+		text, err := file.CompressedText(r.Context(), first+i)
 		if i > 0 && errors.Is(err, &document.Refusal{Code: document.CodeNoSuchPage}) {
 			break
 		} else if err != nil {
@@ -73,40 +67,6 @@ func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
 	return nil
 }
 
-// compressedText returns the text of a page. The caller has authorised the request.
-func (h *DocumentHandler) compressedText(ctx context.Context, key pageKey) (out textrun.Page, err error) {
-	out.Gzip = h.compressedTexts.get(key)
-	if out.Gzip != nil {
-		return out, nil
-	}
-
-	found, err := h.Documents.Text(ctx, key.hash, key.page)
-	if err != nil {
-		return out, err
-	}
-
-	out.Pending = found.Scan == document.ScanPending
-	if out.Gzip, err = compressJSON(found.PageText(key.page)); err == nil && !out.Pending {
-		h.compressedTexts.put(key, out.Gzip)
-	}
-
-	return out, err
-}
-
-// compressJSON encodes value and compresses it with gzip. Use it only for responses that hold no data from the request,
-// because the compressed size could otherwise reveal their content.
-func compressJSON(value any) ([]byte, error) {
-	var out bytes.Buffer
-	compressor := gzipWriters.Get().(*gzip.Writer)
-	defer gzipWriters.Put(compressor)
-	compressor.Reset(&out)
-	err := errors.Join(json.NewEncoder(compressor).Encode(value), compressor.Close())
-	return bytes.Clone(out.Bytes()), err
-}
-
-// gzipWriters reuses compressors, because each allocates about 1 MB.
-var gzipWriters = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
-
 func sendText(r httpx.Request, contentType string, body []byte, isFinal bool) {
 	if isFinal {
 		setImmutableCacheHeaders(r)
@@ -114,37 +74,4 @@ func sendText(r httpx.Request, contentType string, body []byte, isFinal bool) {
 	r.Writer.Header().Set("Content-Type", contentType)
 	r.Writer.Header().Set("Content-Length", strconv.Itoa(len(body)))
 	_, _ = r.Writer.Write(body) // a disconnected client will retry
-}
-
-// maxCompressedTextBytes holds about 2,000 typed pages.
-const maxCompressedTextBytes = 16 << 20
-
-type pageKey struct {
-	hash string
-	page int
-}
-
-// compressedTextCache holds final page texts, because every device of a meeting requests the same ones. It is emptied
-// when it is full. The zero value is ready for concurrent use.
-type compressedTextCache struct {
-	mu     sync.Mutex
-	bodies map[pageKey][]byte
-	bytes  int
-}
-
-func (c *compressedTextCache) get(key pageKey) []byte {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.bodies[key]
-}
-
-func (c *compressedTextCache) put(key pageKey, body []byte) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.bodies == nil || c.bytes+len(body) > maxCompressedTextBytes {
-		c.bodies = map[pageKey][]byte{}
-		c.bytes = 0
-	}
-	c.bytes += len(body) - len(c.bodies[key])
-	c.bodies[key] = body
 }

@@ -53,16 +53,15 @@ func (h *DocumentHandler) search(r httpx.Request) (out protocol.SearchResponse, 
 		return out, err
 	}
 
-	searchable := h.withoutConfidential(files)
 	out = protocol.SearchResponse{Exact: q.IsAccentSensitive(), Hits: []protocol.Hit{}}
 	if offset < firstNearMissOffset {
-		err = h.addHits(r.Context(), &out, searchable, q, offset)
+		err = h.addHits(r.Context(), &out, files, q, offset)
 	}
 	if err == nil && out.Next == 0 {
-		err = h.addHits(r.Context(), &out, searchable, q.WithNearMisses(), max(offset, firstNearMissOffset))
+		err = h.addHits(r.Context(), &out, files, q.WithNearMisses(), max(offset, firstNearMissOffset))
 	}
 	if err == nil && offset == 0 {
-		out.Unsearched, err = h.listUnsearchableDocuments(r, files)
+		out.Unsearched, err = h.Gate.Unsearched(r.Context(), files)
 	}
 	if err == nil && offset == 0 {
 		out.Own, err = h.findOwnInMeeting(r, q.WithNearMisses())
@@ -77,15 +76,6 @@ func (h *DocumentHandler) search(r httpx.Request) (out protocol.SearchResponse, 
 	}
 
 	return out, nil
-}
-
-// withoutConfidential removes the files whose text must not leave the server. Even a count of hits would reveal it.
-func (h *DocumentHandler) withoutConfidential(files []engine.ReadableFile) []engine.ReadableFile {
-	return slices.DeleteFunc(slices.Clone(files), h.isConfidential)
-}
-
-func (h *DocumentHandler) isConfidential(f engine.ReadableFile) bool {
-	return f.HasRules || h.Registry.Confidential().IsConfidential(f.Hash)
 }
 
 // addHits adds the hits from the given offset on, and sets out.Next when the response is full. It adds only exact
@@ -103,7 +93,7 @@ func (h *DocumentHandler) addHits(
 		skip -= firstNearMissOffset
 	}
 
-	return h.Documents.Search(ctx, hashesOf(files), q, skip, func(hash string, page int, pageText document.Text) bool {
+	return h.Gate.Search(ctx, files, q, skip, func(file engine.ReadableFile, page int, pageText document.Text) bool {
 		matches := findOnPage(page, pageText, q, near)
 		if len(matches) > 0 && len(out.Hits) >= protocol.MaxHits {
 			out.Next = offset
@@ -111,13 +101,12 @@ func (h *DocumentHandler) addHits(
 		}
 
 		offset++
-		file := fileWithHash(files, hash)
 		for _, match := range matches {
 			out.Hits = append(out.Hits, protocol.Hit{
 				Item:      string(file.Item),
 				Document:  string(file.Document),
 				Version:   file.Version,
-				Hash:      hash,
+				Hash:      file.Hash,
 				Page:      page,
 				PageMatch: match,
 			})
@@ -130,19 +119,6 @@ func (h *DocumentHandler) addHits(
 // findOnPage returns either the near misses or the exact matches on a page.
 func findOnPage(page int, pageText document.Text, q text.Query, near bool) []protocol.PageMatch {
 	return slices.DeleteFunc(pageText.PageText(page).Find(q, protocol.MaxHits), func(m protocol.PageMatch) bool { return m.Near != near })
-}
-
-func hashesOf(files []engine.ReadableFile) []string {
-	hashes := make([]string, len(files))
-	for i, file := range files {
-		hashes[i] = file.Hash
-	}
-	return hashes
-}
-
-// fileWithHash returns the file that has the given hash. There must be one.
-func fileWithHash(files []engine.ReadableFile, hash string) engine.ReadableFile {
-	return files[slices.IndexFunc(files, func(f engine.ReadableFile) bool { return f.Hash == hash })]
 }
 
 // findOwnInMeeting searches the caller's notes, questions and opinions within the scope of the request.
@@ -174,53 +150,6 @@ func parseOffset(query url.Values) (int, error) {
 	}
 
 	return n, nil
-}
-
-// listUnsearchableDocuments lists the documents that cannot be searched completely, because they are confidential, or
-// some of their pages are scanned images or are not yet indexed.
-func (h *DocumentHandler) listUnsearchableDocuments(
-	r httpx.Request,
-	files []engine.ReadableFile,
-) (out []protocol.UnsearchedDocument, err error) {
-	coverage, err := h.Documents.Coverage(r.Context(), hashesOf(files))
-	if err != nil {
-		return nil, err
-	}
-
-	for _, file := range files {
-		if h.isConfidential(file) {
-			out = append(out, protocol.UnsearchedDocument{
-				Item:         string(file.Item),
-				Document:     string(file.Document),
-				Hash:         file.Hash,
-				Confidential: true,
-			})
-			continue
-		}
-
-		c, ok := coverage[file.Hash]
-		scanned := c.BlankPages
-
-		unread := max(c.TotalPages-c.ExtractedPages, 0)
-		if h.Documents.IsRecognizing(file.Hash) {
-			unread += c.PendingScans
-		} else {
-			scanned += c.PendingScans
-		}
-
-		if ok && scanned+unread > 0 {
-			out = append(out, protocol.UnsearchedDocument{
-				Item:     string(file.Item),
-				Document: string(file.Document),
-				Hash:     file.Hash,
-				Pages:    c.TotalPages,
-				Scanned:  scanned,
-				Unread:   unread,
-			})
-		}
-	}
-
-	return out, nil
 }
 
 // searchAllMeetings searches all meetings that the caller may see.
@@ -285,13 +214,13 @@ func (h *DocumentHandler) findMeetings(
 		return exact, err
 	}
 
-	exactPagesByHash, err := h.Documents.SearchAll(ctx, q)
+	exactPagesByHash, err := h.Gate.CountMatchingPages(ctx, q)
 	if err != nil {
 		return nil, err
 	}
 
 	q = q.WithNearMisses()
-	pagesByHash, err := h.Documents.SearchAll(ctx, q)
+	pagesByHash, err := h.Gate.CountMatchingPages(ctx, q)
 	if err != nil {
 		return nil, err
 	}
@@ -307,7 +236,7 @@ func (h *DocumentHandler) findMeetings(
 			textHits:          append(m.FindText(q, protocol.MaxMeetingHits), m.FindOwn(author, q, protocol.MaxMeetingHits)...),
 		}
 		for _, d := range m.Documents() {
-			if n := pagesByHash[d.Hash]; n > 0 && !h.isConfidential(d) {
+			if n := pagesByHash[d.Hash]; n > 0 {
 				f.files = append(f.files, d)
 				f.pages += n
 				f.exactPages += exactPagesByHash[d.Hash]
@@ -363,15 +292,15 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 // firstMatchingPages returns a hit for each of a meeting's first matching pages, those with an exact match first.
 func (h *DocumentHandler) firstMatchingPages(r httpx.Request, m foundMeeting, q text.Query) (hits []protocol.MeetingHit, err error) {
 	add := func(q text.Query, near bool) error {
-		return h.Documents.Search(r.Context(), hashesOf(m.files), q, 0, func(hash string, page int, pageText document.Text) bool {
+		return h.Gate.Search(r.Context(), m.files, q, 0, func(file engine.ReadableFile, page int, pageText document.Text) bool {
 			if best := pageText.PageText(page).Find(q, 1); len(best) > 0 && best[0].Near == near {
-				hit := m.SearchHitForPage(fileWithHash(m.files, hash), page)
+				hit := m.SearchHitForPage(file, page)
 				hit.Before = best[0].Before
 				hit.Match = best[0].Match
 				hit.After = best[0].After
 				hit.Near = near
 				hits = append(hits, hit)
-				h.Audit.RecordExcerpt(r.Request, audittrail.File{Meeting: m.Summary.ID, Item: hit.Item, Hash: hash})
+				h.Audit.RecordExcerpt(r.Request, audittrail.File{Meeting: m.Summary.ID, Item: hit.Item, Hash: file.Hash})
 			}
 			return len(hits) < protocol.MaxMeetingHits
 		})

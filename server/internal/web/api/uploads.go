@@ -54,19 +54,31 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 	}
 
 	h.recordUpload(r.Context(), d.Hash, d.Name)
-	stamp, isStampPending := h.Confidential.FindStamp(r.Context(), d.Hash)
+	stamp, isStampPending := h.Gate.FindStamp(r.Context(), d.Hash)
 	out = document.Record{Hash: d.Hash, SizeBytes: d.SizeBytes, Info: d.Info}.Describe()
 	out.Name = d.Name
 	out.SecrecyStamp = string(stamp)
 	out.StampPending = isStampPending
 
-	if page, err := h.Documents.Text(r.Context(), d.Hash, 1); err == nil && stamp == "" && !isStampPending {
+	if stamp == "" && !isStampPending {
+		h.addLetterhead(r.Context(), &out)
+	}
+
+	return out, nil
+}
+
+// addLetterhead proposes a title and a kind for an ordinary file whose first page can be read.
+func (h *DocumentHandler) addLetterhead(ctx context.Context, out *protocol.UploadResponse) {
+	file, err := h.Gate.OpenOrdinary(ctx, out.Hash)
+	if err != nil {
+		return
+	}
+
+	if page, err := file.Text(ctx, 1); err == nil {
 		head := letterhead.Read(page.PageText(1))
 		out.Title = head.Title()
 		out.Kind = head.Kind
 	}
-
-	return out, nil
 }
 
 func (h *DocumentHandler) recordUpload(ctx context.Context, hash, name string) {

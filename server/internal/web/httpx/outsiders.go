@@ -17,6 +17,7 @@ var (
 		protocol.GetMe.Pattern(), protocol.SetPIN.Pattern(), protocol.IssueSocketTicket.Pattern(), protocol.Upload.Pattern(),
 		protocol.SearchAllMeetings.Pattern(), protocol.ListNotes.Pattern(), protocol.ListMeetingTasks.Pattern(),
 		protocol.SendDeviceReport.Pattern(), protocol.ConfirmRecall.Pattern(), protocol.ReportActivities.Pattern(),
+		protocol.GetFileStates.Pattern(),
 	}
 )
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -19,6 +20,7 @@ import (
 // EventsSince.
 type EventSource struct {
 	Registry *engine.Registry
+	Gate     *gate.Gate
 	RoomID   string
 
 	cacheByMeeting map[string]cachedEvents
@@ -141,7 +143,7 @@ func (s *EventSource) derive(id string, before, after meeting.State, e meeting.E
 func (s *EventSource) publicDocument(state meeting.State, item meeting.ItemID, id meeting.DocumentID) (meeting.Document, bool) {
 	d, exists := state.Contents[item].Document(id)
 	listed, isListed := state.Items[item]
-	return d, exists && isListed && !listed.Restricted && !isConfidential(s.Registry, d)
+	return d, exists && isListed && !listed.Restricted && !d.Handling.IsConfidential() && !s.Gate.IsConfidential(d.LatestVersion().Hash)
 }
 
 // TestEvent implements webhook.Source.

@@ -19,6 +19,7 @@ import (
 
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -32,6 +33,7 @@ import (
 // Service serves the requests of service accounts. It does not check scopes. It is safe for concurrent use.
 type Service struct {
 	Registry *engine.Registry
+	Gate     *gate.Gate
 	KV       kvstore.Store
 	// Translate returns the Vietnamese text for a translation key.
 	Translate func(key string, values ...any) string
@@ -251,11 +253,6 @@ func (m visibleMeeting) document(item meeting.ItemID, d meeting.Document) Docume
 	}
 }
 
-// isConfidential reports whether a document has handling rules, or its latest file has them in another document.
-func isConfidential(registry *engine.Registry, d meeting.Document) bool {
-	return d.Handling.IsConfidential() || registry.Confidential().IsConfidential(d.LatestVersion().Hash)
-}
-
 // issuedDocuments lists the issued versions of the documents of the whole meeting. The minutes of a restricted item are
 // in that item's content, and so are never among them.
 func issuedDocuments(id string, s meeting.State) []IssuedDocument {
@@ -302,7 +299,7 @@ func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string
 	out := DocumentList{Documents: []Document{}, Issued: issuedDocuments(id, m.State)}
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
-			if !isConfidential(s.Registry, d) {
+			if !s.Gate.IsConfidential(d.LatestVersion().Hash) {
 				out.Documents = append(out.Documents, m.document(item, d))
 			}
 		}
@@ -319,7 +316,7 @@ func (s *Service) File(ctx context.Context, caller apikey.Caller, id, hash strin
 	}
 
 	for _, d := range list.Issued {
-		if d.File.SHA256 == hash && !s.Registry.Confidential().IsConfidential(hash) {
+		if d.File.SHA256 == hash && !s.Gate.IsConfidential(hash) {
 			return d.File, nil
 		}
 	}

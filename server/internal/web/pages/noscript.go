@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"phonghop/server/internal/auth/account"
-	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/datefmt"
@@ -194,7 +194,7 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 		item := agendaRow{ID: string(i), Number: state.ItemNumber(i), Title: state.ItemDetails(i).Title, Hidden: !known}
 		for _, d := range content.Documents {
 			v := d.LatestVersion()
-			if v.Hash != "" && !state.IsRecalled(i, d.Handling) && !h.Registry.Roster().State().ErasedFiles[v.Hash] {
+			if v.Hash != "" && !h.Gate.State(protocol.FileRef{Meeting: id, Item: i, Hash: v.Hash}).IsWithdrawn() {
 				item.Documents = append(item.Documents, documentRow{Hash: v.Hash, Title: d.Title, Pages: v.Pages})
 			}
 		}
@@ -239,21 +239,17 @@ func (h *Handler) showPage(r *http.Request, data *documentPageData, d meeting.Do
 	data.Page = max(1, min(page, v.Pages))
 	data.Pages = v.Pages
 
-	if h.Registry.Roster().State().ErasedFiles[v.Hash] {
-		data.Refusal = h.Translator.TextsFor(r.Header.Get("Accept-Language"))["erase.chip"]
-		return
-	}
-
-	rules, err := h.Confidential.Check(confidential.Request{
-		Meeting:  data.ID,
-		Item:     meeting.ItemID(data.Item),
-		Hash:     v.Hash,
-		HasRules: d.Handling.IsConfidential(),
-		Form:     confidential.FormPages,
+	file, err := h.Gate.Open(r.Context(), gate.Request{ // the request for the image is the delivery
+		FileRef: protocol.FileRef{Meeting: data.ID, Item: meeting.ItemID(data.Item), Hash: v.Hash},
+		To:      gate.Recipient{Person: roster.Person{ID: data.Person}},
+		Form:    gate.FormPages,
 	})
 
-	data.Rules = rules
-	if err != nil {
+	data.Rules = file.Rules
+	if errors.Is(err, &document.Refusal{Code: document.CodeErased}) {
+		data.Refusal = h.Translator.TextsFor(r.Header.Get("Accept-Language"))["erase.chip"]
+		return
+	} else if err != nil {
 		refusal := &meeting.Refusal{}
 		errors.As(err, &refusal) // any other error gets the general text
 		data.Refusal = h.Translator.RefusalText(r.Header.Get("Accept-Language"), string(refusal.Code))

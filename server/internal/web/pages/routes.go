@@ -10,7 +10,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/files/confidential"
+	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/installers"
@@ -25,7 +25,7 @@ type Handler struct {
 	Accounts          *account.Service
 	Identity          *identity.Service
 	Installers        *installers.Store
-	Confidential      *confidential.Service
+	Gate              *gate.Gate
 	WebClient         WebClient        // may be nil
 	Certificates      CertificateStore // may be nil
 	CACertPEM         []byte

@@ -6,8 +6,8 @@ import (
 
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/tasks"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
-	"phonghop/shared/protocol"
 )
 
 func TestLateRowsComeFirstThenByDueDate(t *testing.T) {
@@ -32,8 +32,8 @@ func TestWhatIsNotForTheUserHasNoRow(t *testing.T) {
 		return Sources{Updates: []agenda.ReadingListEntry{{Kind: agenda.UpdateKindVersion, Document: d}}}
 	}
 	for name, s := range map[string]Sources{
-		"recalled":            version(agenda.DocumentRow{Title: "X", WithheldCode: protocol.CodeRecalled}),
-		"erased":              version(agenda.DocumentRow{Title: "X", IsErased: true}),
+		"recalled":            version(agenda.DocumentRow{Title: "X", File: meeting.FileState{Withheld: meeting.Recalled}}),
+		"erased":              version(agenda.DocumentRow{Title: "X", File: meeting.FileState{Withheld: meeting.DocumentErased}}),
 		"restricted item":     {Updates: []agenda.ReadingListEntry{{Kind: agenda.UpdateKindItem, ItemNumber: "5"}}},
 		"not an auditor":      {Meetings: agenda.MeetingsView{Maintenance: agenda.MaintenanceAlerts{PINGuessing: true}}},
 		"another's late task": {Tasks: tasks.Board{AssignedByUser: []tasks.TaskRow{{Overdue: true, IsApprover: true}}}},

@@ -97,15 +97,16 @@ func (c MeetingContext) actor() meeting.Actor {
 // Status returns the header status, including this meeting's download progress.
 func (c MeetingContext) Status() Status {
 	st := SyncStatusOf(c.View)
-	for _, content := range c.State.Contents {
+	for item, content := range c.State.Contents {
 		for _, d := range content.Documents {
 			hash := d.LatestVersion().Hash
-			if c.View.Roster.ErasedFiles[hash] || c.View.IsFileWithheld(hash) {
+			state := c.FileState(item, hash)
+			if !state.MayBeStored() {
 				continue
 			}
 
 			progress, isPrefetched := c.View.DownloadProgressByHash[hash]
-			if isPrefetched || (!c.State.Purpose.IsShelf() && !d.Handling.IsConfidential()) {
+			if isPrefetched || (!c.State.Purpose.IsShelf() && state.IsOrdinary()) {
 				st.TotalDocuments++
 			}
 			if progress.IsComplete() {
@@ -152,6 +153,11 @@ func (c MeetingContext) PersonName(person meeting.PersonID) string {
 	return c.View.Roster.People[person].Name
 }
 
+// FileState returns the state of a file in an item of this meeting.
+func (c MeetingContext) FileState(item meeting.ItemID, hash string) meeting.FileState {
+	return c.View.FileState(session.DocumentRef{Meeting: c.ID, Item: item, Hash: hash})
+}
+
 // BuildDocumentRow builds the row of one document of an item.
 func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document) DocumentRow {
 	v := d.LatestVersion()
@@ -171,9 +177,8 @@ func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document
 	row.Progress.TotalPages = v.Pages
 	row.UploadedAt = v.At
 	row.AddedAfterClose = d.AddedAfterClose
-	row.IsErased = c.View.Roster.ErasedFiles[v.Hash]
 	row.Handling = d.Handling
-	row.WithheldCode = c.View.WithheldCode(c.ID, item, d.Handling)
+	row.File = c.FileState(item, v.Hash)
 
 	if p, ok := c.View.Notes[c.ID].ReadingPosition(meeting.LayerID{Item: item, Document: d.ID}); ok {
 		row.LastReadPage = p.Page

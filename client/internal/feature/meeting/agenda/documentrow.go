@@ -5,7 +5,6 @@ import (
 
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 // DocumentRow is the view model of one document of an item.
@@ -28,15 +27,10 @@ type DocumentRow struct {
 	// UploadedAt is when the latest version was added.
 	UploadedAt      time.Time
 	AddedAfterClose bool
-	// IsErased is true if the file of the latest version was erased.
-	IsErased bool
-	// Handling holds the rules of a confidential document. WithheldCode is the error code if they forbid showing it now.
-	Handling     meeting.Handling
-	WithheldCode string
+	// Handling holds the rules that were set for this document. File is the state of its latest file, with all that applies to it.
+	Handling meeting.Handling
+	File     meeting.FileState
 }
-
-// MayBeStored reports whether the device may download the document for offline reading.
-func (d DocumentRow) MayBeStored() bool { return !d.Handling.NoOffline && d.WithheldCode == "" }
 
 // HasOpenedLatest reports whether the user has opened the latest version.
 func (d DocumentRow) HasOpenedLatest() bool {
@@ -55,9 +49,6 @@ func (d DocumentRow) sortKeyUnopenedFirst() int {
 	}
 	return 0
 }
-
-// IsWithdrawn reports whether the document was recalled or erased.
-func (d DocumentRow) IsWithdrawn() bool { return d.IsErased || d.WithheldCode == protocol.CodeRecalled }
 
 // isReadToEnd allows for the last two pages being shown side by side.
 func (d DocumentRow) isReadToEnd() bool {

@@ -47,7 +47,7 @@ func cachedNotes(s *session.Session) NoteList {
 			State:  m,
 			Person: v.Me.ID,
 			Notes:  s.CachedNotes(summary.ID),
-			Erased: v.Roster.ErasedFiles,
+			Files:  v.FileStatesIn(summary.ID),
 		}
 		if overview, ok := source.Overview(summary); ok {
 			out.Meetings = append(out.Meetings, overview)

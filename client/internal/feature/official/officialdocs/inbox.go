@@ -85,8 +85,8 @@ func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEn
 					continue
 				}
 
-				// The list is not fetched again when a deadline passes or a file is erased.
-				if (needAction && n.HasExpired(now)) || v.Roster.ErasedFiles[n.Hash] {
+				// The list is not fetched again when a deadline passes.
+				if needAction && n.HasExpired(now) {
 					continue
 				}
 

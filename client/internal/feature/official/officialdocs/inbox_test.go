@@ -8,17 +8,15 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
-func TestEntriesOmitErasedFilesAndExpiredSteps(t *testing.T) {
+func TestEntriesOmitExpiredSteps(t *testing.T) {
 	now := time.Now()
 	v := session.View{
-		Roster: roster.State{ErasedFiles: map[string]bool{"erased": true}},
 		List: protocol.Meetings{Meetings: []protocol.MeetingSummary{{Official: []protocol.OfficialNotice{
-			{Step: official.StepApprove, Hash: "erased"}, {Step: official.StepComment, Until: now}, {Step: official.StepSign},
-			{Step: official.StepRead, Hash: "erased"}, {Step: official.StepRead, Until: now},
+			{Step: official.StepComment, Until: now}, {Step: official.StepSign},
+			{Step: official.StepRead, Until: now},
 		}}}},
 	}
 

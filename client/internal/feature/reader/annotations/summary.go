@@ -42,19 +42,12 @@ func (svc *Service) Summary(meetingID string) Summary {
 		State:  v.Meetings[meetingID],
 		Person: v.Me.ID,
 		Notes:  v.Notes[meetingID],
-		Erased: v.Roster.ErasedFiles,
+		Files:  v.FileStatesIn(meetingID),
 	}
 
 	items := s.Collect(func(id meeting.LayerID, d meeting.Document) []notesummary.Page {
 		return svc.pagesOf(meetingID, s, id, d)
 	})
-	for _, item := range items {
-		for i, d := range item.Documents {
-			item.Documents[i].IsConfidential = d.IsConfidential ||
-				slices.ContainsFunc(d.Pages, func(p notesummary.Page) bool { return v.IsFileWithheld(p.Hash) })
-		}
-	}
-
 	return Summary{IsLoaded: s.State.Exists(), OffersSpeakingNotes: offersSpeakingNotes(s.State), Items: items}
 }
 

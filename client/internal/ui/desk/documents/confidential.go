@@ -13,7 +13,6 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 func (d *Section) handlingPages() handling.Pages {
@@ -61,12 +60,9 @@ func (d *Section) handlingMenu(doc agenda.DocumentRow) []widget.MenuItem {
 			return d.meeting.Submit(meeting.SetDocumentHandling{Item: doc.Item, Document: doc.ID, Handling: rules})
 		})
 	}}}
-	if doc.Handling.IsConfidential() {
+	if !doc.File.IsOrdinary() {
 		menu = append(menu, widget.MenuItem{Icon: icons.Monitor, Label: i18n.T("handling.deliveries"), Run: func() {
-			pages.OpenDeliveries(d.meeting.ID, doc.Item, doc.ID, doc.Title, func() bool {
-				_, now, _ := d.findDocument(doc.Item, doc.ID)
-				return now.WithheldCode == protocol.CodeRecalled
-			})
+			pages.OpenDeliveries(d.meeting.ID, doc.Item, doc.ID, doc.Title)
 		}})
 	}
 

@@ -36,7 +36,7 @@ func documentDetailsText(doc agenda.DocumentRow) string {
 	if doc.AddedAfterClose {
 		after = i18n.T("agenda.afterwards")
 	}
-	if doc.IsErased {
+	if doc.File.IsErased() {
 		after = i18n.T("erase.chip")
 	}
 
@@ -115,6 +115,14 @@ func (d *Section) BuildDetails(m Details) []fyne.CanvasObject {
 		objects = append(objects, deskui.TextLineWithIcon(icons.Lock, rules))
 	}
 
+	switch code := doc.File.Withheld; code {
+	case meeting.ConfidentialElsewhere:
+		text := i18n.Refusal(string(code))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, text, i18n.T("handling.removed"), d.handlingPages().OpenRecalls))
+	case meeting.HeldAfterRestore:
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Refusal(string(code)), "", nil))
+	}
+
 	buttons := widget.NewWrappingRow(8)
 	menu := d.Menu(m.item, doc.ID)
 	for _, action := range menu[:min(len(menu), 2)] {
@@ -144,7 +152,7 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 	}
 
 	v := d.meeting.View
-	isOpenToAll := !doc.Handling.IsConfidential()
+	isOpenToAll := doc.File.IsOrdinary()
 	mayChange := v.CanEdit || (v.CanAttachDocuments && doc.AddedAfterClose)
 	add(true, icons.BookOpen, i18n.T("chair.read"), func() {
 		d.env.Shell.Go(route.ItemDocument{Meeting: d.meeting.ID, Item: item, Document: id})
@@ -183,8 +191,14 @@ func (d *Section) openLog(doc agenda.DocumentRow) {
 // ConfirmRemove asks, and then removes a document.
 func (d *Section) ConfirmRemove(item meeting.ItemID, id meeting.DocumentID) {
 	if _, doc, ok := d.findDocument(item, id); ok {
+		help := ""
+		if doc.Handling.IsConfidential() {
+			help = i18n.T("handling.remove_help")
+		}
+
 		d.host.Confirm(widget.Confirmation{
 			Title:       i18n.T("desk.remove_document_ask", doc.Title),
+			HelpText:    help,
 			YesLabel:    i18n.T("common.remove"),
 			Destructive: true,
 		}, func() { d.removeDocument(item, doc) })

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/desk/consultation"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/desk/documents"
+	"phonghop/client/internal/ui/desk/handling"
 	"phonghop/client/internal/ui/desk/invitations"
 	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/desk/meetingform"
@@ -186,6 +187,7 @@ func (ed *Editor) Menu() (out []widget.MenuItem) {
 	add(m.View.CanEdit && m.History.CanRedo() && ed.shownTab != nil, icons.Redo2, "common.redo", ed.Redo)
 	add(m.View.CanEdit, icons.Pencil, "desk.edit_details", ed.detailsForms.Open)
 	add(ed.env.Agenda.Meetings().CanDraft(), icons.Copy, "desk.copy_this", ed.copyMeeting)
+	add(m.View.CanAttachDocuments && !m.View.IsUnitDraft, icons.Lock, "handling.removed", handling.Pages{Host: ed.host}.OpenRecalls)
 
 	return append(out, ed.detailsForms.Menu(func() { ed.showTab(ed.invitationTab) })...)
 }

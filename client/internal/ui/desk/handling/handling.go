@@ -1,5 +1,5 @@
 // Package handling has the pages for confidential documents: a document's rules, the devices that received it, the
-// register of state secrets, and the independent LAN mode. [Pages] opens them.
+// removed ones, the register of state secrets, and the independent LAN mode. [Pages] opens them.
 package handling
 
 import (

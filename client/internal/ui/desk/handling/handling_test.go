@@ -104,11 +104,39 @@ func TestDeliveriesShowWhichDevicesHaveDeletedARecalledDocument(t *testing.T) {
 		deliverAndRecall(r)
 		w := r.Open(apptest.Secretary, apptest.Size(360, 640))
 		openForReport(w, "handling.deliveries")
-		w.ExpectText(i18n.T("handling.confirmed", 1, 2), i18n.T("handling.unconfirmed"), i18n.T("handling.downloaded"))
+		w.ExpectText(i18n.T("handling.waiting", 1, 2), i18n.T("handling.unconfirmed"), i18n.T("handling.downloaded"))
 		w.ExpectSnapshot("deliveries-phone")
 
 		w = r.Open(apptest.Secretary)
 		w.CheckLayouts("deliveries", func() { openForReport(w, "handling.deliveries") })
+	})
+}
+
+func TestRemovedDocumentIsListedUntilItsRulesAreLifted(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.DraftMeeting()
+		setRules(r, meeting.Handling{Watermark: true})
+		file := r.State().Contents[apptest.ReportItem].Documents[0].LatestVersion()
+		w := r.Open(apptest.Secretary, apptest.Mouse)
+		openForReport(w, "common.remove")
+		w.ExpectText(i18n.T("handling.remove_help"))
+		w.Tap(i18n.T("common.remove"))
+
+		openList := func(w *apptest.Window) {
+			w.GoToTab(agendascreen.TabAgenda)
+			w.TapInPageMenu(i18n.T("handling.removed"))
+		}
+		openList(w)
+		w.ExpectText(file.Name)
+		other := r.Open(apptest.Secretary)
+		other.CheckLayouts("removed", func() { openList(other) })
+
+		w = r.Open(apptest.Secretary)
+		openList(w)
+		w.Tap(i18n.T("handling.lift"))
+		w.Tap(i18n.T("handling.lift"))
+		w.ExpectText(i18n.T("handling.removed_none"))
+		apptest.ExpectEqual(r, "whether the file is confidential", r.Services().Gate.IsConfidential(file.Hash), false)
 	})
 }
 

@@ -32,35 +32,55 @@ func openFetched[T any](h *pane.Host, titleKey string, request protocol.Request[
 	})
 }
 
-// OpenDeliveries opens the list of the devices that received a document. isRecalled reports whether they should have
-// deleted it by now.
-func (p Pages) OpenDeliveries(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title string, isRecalled func() bool) {
+// OpenDeliveries opens the list of the devices that received a document.
+func (p Pages) OpenDeliveries(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title string) {
 	request := protocol.ListDeliveries.At(meetingID, string(item), string(doc))
 	openFetched(p.Host, "handling.deliveries", request, func(r *pane.Remote[protocol.Deliveries]) []fyne.CanvasObject {
-		all := r.Value.Devices
-		objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}
-		deleted := len(slices.DeleteFunc(slices.Clone(all), func(d protocol.Delivery) bool { return d.Deleted.IsZero() }))
-		switch {
-		case len(all) == 0:
-			objects = append(objects, help("handling.no_deliveries"))
-		case isRecalled() && deleted == len(all):
-			objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("handling.confirmed", deleted, len(all)), "", nil))
-		case isRecalled():
-			objects = append(objects,
-				widget.NewBanner(widget.BannerNotice, i18n.T("handling.confirmed", deleted, len(all)), "", nil),
-				help("handling.unconfirmed_help"),
-			)
+		objects := append([]fyne.CanvasObject{widget.NewText(title, widget.StyleHeading)}, deliverySummary(r.Value.Devices)...)
+		if since := r.Value.IncompleteBefore; !since.IsZero() {
+			objects = append(objects, help("handling.incomplete", datefmt.TimeAndDate(since.In(workday.VietnamTimeZone))))
 		}
 
-		for _, d := range all {
-			objects = append(objects, deliveryCard(d, isRecalled()))
+		for _, d := range r.Value.Devices {
+			objects = append(objects, deliveryCard(d))
 		}
 
 		return objects
 	})
 }
 
-func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
+// deliverySummary says how many devices have confirmed a deletion, and what no deletion reaches.
+func deliverySummary(all []protocol.Delivery) (objects []fyne.CanvasObject) {
+	var deleted, unconfirmed, downloaded int
+	for _, d := range all {
+		if d.Unconfirmed {
+			unconfirmed++
+		} else if !d.Deleted.IsZero() {
+			deleted++
+		}
+		if d.Downloaded {
+			downloaded++
+		}
+	}
+
+	switch {
+	case len(all) == 0:
+		objects = append(objects, help("handling.no_deliveries"))
+	case deleted == len(all):
+		objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("handling.confirmed", deleted, len(all)), "", nil))
+	case unconfirmed > 0:
+		banner := widget.NewBanner(widget.BannerNotice, i18n.T("handling.waiting", unconfirmed, len(all)), "", nil)
+		objects = append(objects, banner, help("handling.unconfirmed_help"))
+	}
+
+	if downloaded > 0 {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("handling.downloaded_count", downloaded), "", nil))
+	}
+
+	return objects
+}
+
+func deliveryCard(d protocol.Delivery) fyne.CanvasObject {
 	receivedAt := datefmt.TimeAndDate(d.At.In(workday.VietnamTimeZone))
 	data := widget.CardData{
 		Badge:    widget.Badge{Icon: icons.Monitor},
@@ -70,7 +90,7 @@ func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
 	if !d.Deleted.IsZero() {
 		deletedAt := datefmt.TimeAndDate(d.Deleted.In(workday.VietnamTimeZone))
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.deleted", deletedAt), widget.ChipNeutral).WithIcon(icons.Check))
-	} else if isRecalled {
+	} else if d.Unconfirmed {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.unconfirmed"), widget.ChipWaiting))
 	}
 
@@ -79,6 +99,45 @@ func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
 	}
 
 	return widget.NewCard(data, nil)
+}
+
+// OpenRecalls opens the list of the user's confidential documents that were removed, and whose rules still protect their files.
+func (p Pages) OpenRecalls() {
+	openFetched(p.Host, "handling.removed", protocol.ListRecalls.At(), func(r *pane.Remote[protocol.Recalls]) []fyne.CanvasObject {
+		objects := []fyne.CanvasObject{help("handling.removed_help")}
+		if len(r.Value.Documents) == 0 {
+			objects = append(objects, widget.NewText(i18n.T("handling.removed_none"), widget.StyleBody))
+		}
+		for _, recall := range r.Value.Documents {
+			objects = append(objects, p.recallPanel(r, recall))
+		}
+		return objects
+	})
+}
+
+func (p Pages) recallPanel(r *pane.Remote[protocol.Recalls], recall protocol.Recall) fyne.CanvasObject {
+	buttons := widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("handling.deliveries"), widget.ButtonTinted, func() {
+		p.OpenDeliveries(recall.Meeting, recall.Item, recall.Document, recall.Name)
+	}).WithIcon(icons.Monitor))
+
+	details := recall.MeetingTitle
+	if recall.IsFinal {
+		details = i18n.JoinWithDots(i18n.T("handling.label_secret"), details)
+	} else {
+		buttons.Add(widget.NewButton(i18n.T("handling.lift"), widget.ButtonTinted, func() {
+			p.Host.Confirm(widget.Confirmation{
+				Title:       i18n.T("handling.lift_ask", recall.Name),
+				HelpText:    i18n.T("handling.lift_help"),
+				YesLabel:    i18n.T("handling.lift"),
+				Destructive: true,
+			}, func() {
+				r.Load(p.Host, protocol.LiftRecall.At(recall.Meeting, string(recall.Item), string(recall.Document)), nil)
+			})
+		}))
+	}
+
+	name := widget.NewText(recall.Name, widget.StyleStrong)
+	return widget.NewPanel(widget.Column(4, name, widget.NewText(details, widget.StyleSecondary), buttons))
 }
 
 // OpenRegister opens the register of state secrets, newest entry first.

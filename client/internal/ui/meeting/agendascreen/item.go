@@ -131,9 +131,9 @@ func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
 	}
 
 	switch {
-	case d.IsErased:
+	case d.File.IsErased():
 		facts = []string{i18n.T("erase.chip")}
-	case v.view.Status.ConnState.IsDisconnected() && d.MayBeStored() && !d.Progress.IsComplete():
+	case v.view.Status.ConnState.IsDisconnected() && d.File.MayBeStored() && !d.Progress.IsComplete():
 		facts = append(facts, i18n.T("agenda.not_on_device"))
 	case d.PresentedPage > 0:
 		facts = append(facts, i18n.T("agenda.presenting_now"))
@@ -144,7 +144,7 @@ func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
 	}
 
 	line := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(facts...), widget.StyleSecondary)}
-	if d.HasUnreadVersion() && !d.IsErased {
+	if d.HasUnreadVersion() && !d.File.IsErased() {
 		line = append(line, widget.NewChip(i18n.T("reading_list.version"), widget.ChipAccent))
 	}
 

@@ -91,7 +91,7 @@ func (c *Cache) NewWithCaption(
 		v.caption = widget.WithPadding(0, 4, caption) // a screen reader reads the caption
 	}
 
-	if d.Handling.IsConfidential() || d.WithheldCode != "" || d.IsErased || !c.source.HasCover(meetingID, d.Item, d.Hash) {
+	if !d.File.IsOrdinary() || !c.source.HasCover(meetingID, d.Item, d.Hash) {
 		return v
 	}
 

@@ -42,7 +42,10 @@ func show(c *Cache, d agenda.DocumentRow) *view {
 
 func TestProtectedDocumentsAreNeverLoaded(t *testing.T) {
 	c, _ := newTestCache(t, &fakeSource{})
-	for _, d := range []agenda.DocumentRow{{Handling: meeting.Handling{Watermark: true}}, {WithheldCode: "recalled"}, {IsErased: true}} {
+	for _, state := range []meeting.FileState{
+		{Handling: meeting.Handling{Watermark: true}}, {Withheld: meeting.Recalled}, {Withheld: meeting.DocumentErased},
+	} {
+		d := agenda.DocumentRow{File: state}
 		show(c, d)
 		if len(c.entries) > 0 {
 			t.Fatalf("%+v is loaded", d)

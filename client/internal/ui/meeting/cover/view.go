@@ -35,7 +35,7 @@ func newView(d agenda.DocumentRow, size fyne.Size, onTap func()) *view {
 		picture:     &canvas.Image{},
 		caption:     widget.Column(0),
 	}
-	if d.Handling.IsConfidential() {
+	if !d.File.IsOrdinary() && !d.File.IsErased() {
 		v.placeholder = icons.Lock
 	}
 

@@ -72,7 +72,7 @@ func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) e
 
 func searchPages(ctx context.Context, doc display.Document, v reader.View, query text.Query) (out reader.SearchView) {
 	var hits []reader.SearchHit
-	unread := reader.UnsearchableDocument{Title: v.Document.Title, IsConfidential: v.Document.Handling.IsConfidential()}
+	unread := reader.UnsearchableDocument{Title: v.Document.Title, IsConfidential: v.Document.File.Handling.IsConfidential()}
 	at := v.Position
 	for at.Place.Page = 1; at.Place.Page <= doc.Pages() && len(hits) <= reader.MaxSearchHits && ctx.Err() == nil; at.Place.Page++ {
 		t, err := doc.Text(ctx, at.Place.Page)

@@ -27,9 +27,9 @@ func newDocumentLoader(services *controller.Controller, file reader.File, positi
 // load loads the document of the page to show.
 func (l *documentLoader) load() {
 	want := l.position.current().DocumentHash
-	rules := l.position.current().Document.Handling
+	rules := l.position.current().Document.File.Handling
 	isObsolete := want == "" || rules != l.loadedRules
-	if isObsolete || (l.doc != nil && l.doc.IsWithheld()) {
+	if isObsolete || (l.doc != nil && l.doc.IsOutdated()) {
 		l.loadedRules = rules
 		l.doc = nil
 		l.loadedHash = ""

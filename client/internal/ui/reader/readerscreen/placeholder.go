@@ -4,12 +4,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/meeting"
 )
 
 // pagePlaceholder says why no page is shown.
@@ -26,14 +24,12 @@ func (p *pagePlaceholder) build() fyne.CanvasObject {
 
 	var message fyne.CanvasObject
 	switch {
-	case v.IsErased:
+	case v.Document.File.IsErased():
 		message = widget.EmptyState(icons.FileText, i18n.T("erase.chip"), "", nil)
 	case v.Position.IsZero():
 		message = p.noDocumentMessage()
-	case v.Document.WithheldCode != "":
-		message = widget.EmptyState(icons.Lock, display.ConfidentialLabel(v.Document), i18n.Refusal(v.Document.WithheldCode), nil)
-	case device.ErrorCode(err) == string(meeting.ConfidentialElsewhere): // it opens by itself once the rules are lifted
-		message = widget.EmptyState(icons.Lock, i18n.T("reader.withheld"), i18n.ErrorMessage(err), nil)
+	case v.Document.File.Withheld != "": // it opens by itself once the reason has ended
+		message = widget.EmptyState(icons.Lock, display.ConfidentialLabel(v.Document), i18n.Refusal(string(v.Document.File.Withheld)), nil)
 	case err != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, p.retry).WithIcon(icons.RefreshCw)
 		message = widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(err), again)

@@ -218,7 +218,7 @@ func (r *Page) UpdateInPlace() bool {
 
 // showChangesOf opens the list of changes of the shown document d. It returns false if no such list can be shown.
 func (r *Page) showChangesOf(d agenda.DocumentRow) bool {
-	if !r.versions.hasVersions() || d.Handling.IsConfidential() || r.IsConsole() {
+	if !r.versions.hasVersions() || d.File.Handling.IsConfidential() || r.IsConsole() {
 		return false
 	}
 	r.versions.openChanges()

@@ -42,7 +42,7 @@ func (t *pageTurner) nextDocument() agenda.DocumentRow {
 	}
 
 	for _, d := range v.ItemRow.Documents {
-		if isAfter && !d.IsWithdrawn() {
+		if isAfter && !d.File.IsWithdrawn() {
 			return d
 		}
 		isAfter = isAfter || d.ID == v.Document.ID

@@ -9,7 +9,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader/annotations"
@@ -44,7 +43,6 @@ type Page struct {
 	doc           display.Document
 	shownDoc      display.Document
 	documentHash  string
-	documentRules meeting.Handling // the rules under which doc was loaded
 	load          display.LoadRetry
 	joinURL       string
 	qrImage       image.Image
@@ -145,7 +143,7 @@ func (p *Page) Model() any {
 		Scale:        scale,
 		SlideIndex:   p.slideIndex(),
 		ClockWidth:   p.speakerTime.NaturalWidth(),
-		IsWithheld:   p.isWithheld(),
+		IsWithheld:   p.projectorView.IsDocumentWithheld,
 	}
 }
 
@@ -167,8 +165,7 @@ func (p *Page) followClocks() {
 // new one is ready or has failed.
 func (p *Page) loadDocument() {
 	want := p.projectorView.DocumentHash
-	if rules := p.projectorView.Document.Handling; rules != p.documentRules || (p.doc != nil && p.doc.IsWithheld()) {
-		p.documentRules = rules
+	if p.doc != nil && p.doc.IsOutdated() {
 		p.doc = nil
 		p.documentHash = ""
 	}
@@ -193,10 +190,6 @@ func (p *Page) loadDocument() {
 		p.doc = nil
 		p.documentHash = ""
 	}
-}
-
-func (p *Page) isWithheld() bool {
-	return p.doc == nil && device.ErrorCode(p.load.Err) == string(meeting.ConfidentialElsewhere)
 }
 
 // followPresenterViewport zooms the page so that its text fills the projector's width, and scrolls to the part that the
@@ -301,7 +294,7 @@ func (p *Page) drawCurrentItem() fyne.CanvasObject {
 		return p.questionsCard()
 	case v.Page == 0:
 		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
-	case p.isWithheld():
+	case p.projectorView.IsDocumentWithheld:
 		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.withheld"))
 	case p.doc == nil:
 		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.loading"))

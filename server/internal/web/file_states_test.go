@@ -1,0 +1,182 @@
+package web_test
+
+import (
+	"bytes"
+	"testing"
+
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+func (d *testDevice) fileStates(request protocol.FileStatesRequest) (out protocol.FileStates) {
+	d.t.Helper()
+	d.callJSON("POST", "/v1/file-states", request, &out)
+	return out
+}
+
+func (d *testDevice) deliveries(item, document string) (out protocol.Deliveries) {
+	d.t.Helper()
+	d.callJSON("GET", "/v1/meetings/"+testMeetingID+"/items/"+item+"/deliveries/"+document, nil, &out)
+	return out
+}
+
+// putOnOwnShelf adds a file to the delegate's private shelf, and returns its place there.
+func (d *testDevice) putOnOwnShelf(hash string) protocol.FileRef {
+	d.t.Helper()
+	shelf := meeting.PrivateShelfID(servertest.Delegate)
+	d.runCommand(shelf, createShelfCommand(meeting.ForPrivateLibrary))
+	d.runCommand(shelf, meeting.AddItem{ID: "folder", Details: meeting.ItemDetails{Title: "Riêng"}})
+	d.runCommand(shelf, meeting.AttachDocument{Item: "folder", Document: "d", Hash: hash, Name: "a.pdf"})
+	return protocol.FileRef{Meeting: shelf, Item: "folder", Hash: hash}
+}
+
+func pathOf(ref protocol.FileRef) string { return filePath(ref.Meeting, string(ref.Item), ref.Hash) }
+
+// findsMarker reports whether a search of all meetings and shelves finds the marked text.
+func (d *testDevice) findsMarker() bool {
+	d.t.Helper()
+	_, data := d.fetch("/v1/search?q=report&library=1")
+	return bytes.Contains(data, []byte(contentMarker))
+}
+
+func TestRulesLastUntilASecretaryLiftsThem(t *testing.T) { // [A24]
+	for name, rules := range map[string]meeting.Handling{"recalled": {Recall: meeting.RecallNow}, "only watermarked": {Watermark: true}} {
+		t.Run(name, func(t *testing.T) {
+			r := servertest.New(t)
+			secretary, _, _ := prepareMeeting(t, r)
+			hash := secretary.attachMarked(meeting.Handling{})
+			member := newSignedInDevice(t, r, servertest.Delegate)
+			own := member.putOnOwnShelf(hash)
+			member.expectStatus("GET", pathOf(own), nil, 200)
+			if err := r.Services().Documents.WaitIdle(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+
+			secretary.runCommand(testMeetingID, setRules(rules))
+			secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
+			r.Stop()
+			r.Start()
+			member.expectError("GET", pathOf(own), nil, 403, string(meeting.ConfidentialElsewhere))
+			if member.findsMarker() {
+				t.Error("search finds the copy on the shelf")
+			}
+			if d := secretary.deliveries("open", "d3").Devices; len(d) != 1 || !d[0].Unconfirmed || !d[0].Downloaded {
+				t.Errorf("want the device that saved the copy from the shelf: %+v", d)
+			}
+
+			var recalls protocol.Recalls
+			secretary.callJSON("GET", "/v1/recalls", nil, &recalls)
+			if d := recalls.Documents; len(d) != 1 || d[0].Name != "a.pdf" || d[0].Document != "d3" {
+				t.Fatalf("recalls: %+v", d)
+			}
+
+			const lift = "/v1/meetings/" + testMeetingID + "/items/open/recalls/d3"
+			member.expectStatus("DELETE", lift, nil, 403)
+			secretary.callJSON("DELETE", lift, nil, &recalls)
+			member.expectStatus("GET", pathOf(own), nil, 200)
+			if len(recalls.Documents) > 0 || !member.findsMarker() {
+				t.Errorf("after the lifting, search does not find the copy, or it is still listed: %+v", recalls)
+			}
+		})
+	}
+}
+
+func TestRulesOutlastTheirItemAndTheirDraft(t *testing.T) { // [A24]
+	for _, removal := range []meeting.Command{meeting.RemoveItem{ID: "i"}, meeting.Discard{Reason: "Không họp"}} {
+		t.Run(removal.Kind(), func(t *testing.T) {
+			r := servertest.New(t)
+			secretary, _, _ := prepareMeeting(t, r)
+			hash := secretary.attachMarked(meeting.Handling{})
+			secretary.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
+			secretary.runCommand("m2", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
+			recalled := meeting.Handling{Recall: meeting.RecallNow}
+			secretary.runCommand("m2", meeting.AttachDocument{Item: "i", Document: "d", Hash: hash, Name: "a.pdf", Handling: recalled})
+
+			secretary.runCommand("m2", removal)
+			secretary.expectError("GET", filePath(testMeetingID, "open", hash), nil, 403, string(meeting.ConfidentialElsewhere))
+			var recalls protocol.Recalls
+			secretary.callJSON("GET", "/v1/recalls", nil, &recalls)
+			if len(recalls.Documents) != 1 {
+				t.Errorf("recalls: %+v", recalls)
+			}
+
+			secretary.callJSON("DELETE", "/v1/meetings/m2/items/i/recalls/d", nil, nil)
+			secretary.expectStatus("GET", filePath(testMeetingID, "open", hash), nil, 200)
+		})
+	}
+}
+
+func TestTurnedCopySharesTheRulesOfItsSource(t *testing.T) { // [A23]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	hash := secretary.attachMarked(meeting.Handling{})
+	var turned protocol.UploadResponse
+	secretary.callJSON("POST", filePath(testMeetingID, "open", hash)+"/rotated", protocol.RotatePagesRequest{Degrees: 90}, &turned)
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "turned", Hash: turned.Hash, Name: "a.pdf"})
+	path := filePath(testMeetingID, "closed", turned.Hash)
+	secretary.expectStatus("GET", path, nil, 200)
+
+	secretary.runCommand(testMeetingID, setRules(meeting.Handling{Recall: meeting.RecallNow}))
+	r.Stop()
+	r.Start()
+	secretary.expectError("GET", path, nil, 403, string(meeting.ConfidentialElsewhere))
+}
+
+func TestDeviceLearnsOnlyTheStatesOfItsOwnFiles(t *testing.T) { // [A25] [H62]
+	r := servertest.New(t)
+	secretary, _, hidden := prepareMeeting(t, r)
+	erased := secretary.upload("a.pdf", markedPDF()).Hash
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "d3", Hash: erased, Name: "a.pdf"})
+	member := newSignedInDevice(t, r, servertest.Delegate)
+	socket := member.connect(protocol.Position{Stream: protocol.RoomStream})
+	socket.readUntil(protocol.TypeStream)
+
+	rules := meeting.Handling{Watermark: true}
+	secretary.runCommand(testMeetingID, meeting.SetDocumentHandling{Item: "closed", Document: "d2", Handling: rules})
+	secretary.callJSON("PUT", "/v1/erasures/"+erased, protocol.EraseFileRequest{Reason: "Tải nhầm"}, nil)
+	event := socket.readUntil(protocol.TypeEvent).Body
+	snapshot := member.connect(protocol.Position{Stream: protocol.RoomStream}).readUntil(protocol.TypeStream).Snapshot
+	if bytes.Contains(event, []byte(erased)) || bytes.Contains(snapshot, []byte(erased)) {
+		t.Errorf("the room's stream names the erased file: %s", event)
+	}
+
+	var request protocol.FileStatesRequest
+	for _, hash := range []string{hidden, erased} {
+		for _, item := range []meeting.ItemID{"open", "closed"} {
+			ref := protocol.FileRef{Meeting: testMeetingID, Item: item, Hash: hash}
+			request.Files = append(request.Files, ref)
+			request.Stored = append(request.Stored, protocol.FileCopy{FileRef: ref})
+		}
+	}
+
+	if got := member.fileStates(request); len(got.States) > 0 || len(got.Delete) != len(request.Stored) {
+		t.Errorf("a member outside the audience: %+v", got)
+	}
+	if got := secretary.fileStates(protocol.FileStatesRequest{Files: request.Files}); len(got.States) != 2 {
+		t.Errorf("the secretary: %+v", got)
+	}
+}
+
+func TestDeliveriesIncludeEveryFormAndOnlyProtectedFiles(t *testing.T) { // [A25]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	hash := secretary.attachMarked(meeting.Handling{})
+	newSignedInDevice(t, r, servertest.Delegate).fetch(filePath(testMeetingID, "open", hash) + "?prefetch=1")
+	newSignedInDevice(t, r, servertest.Chair).export(packRequest)
+	newOtherSystem(secretary, "portal").fetch("/api/v1/meetings/" + testMeetingID + "/files/" + hash)
+	if d := secretary.deliveries("open", "d3").Devices; len(d) > 0 {
+		t.Errorf("the secretary learns who reads an ordinary document: %+v", d)
+	}
+
+	secretary.runCommand(testMeetingID, setRules(meeting.Handling{Recall: meeting.RecallNow}))
+	got := secretary.deliveries("open", "d3")
+	for _, d := range got.Devices {
+		if !d.Unconfirmed || d.Downloaded != (d.Person != servertest.Delegate) {
+			t.Errorf("%+v", d)
+		}
+	}
+	if len(got.Devices) != 3 || !got.IncompleteBefore.IsZero() {
+		t.Errorf("want a complete list of three: %+v", got)
+	}
+}
