@@ -3,7 +3,7 @@
 // Subscribers. The package has no storage of its own.
 //
 // Queries go to the Registry's parts: Catalog for all meetings, MeetingReader for one, and FileAccess, FileUsage,
-// ConfidentialFiles, SearchIndex and Register for their subjects. No part refers to the Registry.
+// FileRecords, SearchIndex and Register for their subjects. No part refers to the Registry.
 //
 // Below it are the ballot box of secret votes with its keys, and each person's private notes. These packages declare
 // the storage that they need as interfaces, and import neither store nor web.
