@@ -5,6 +5,8 @@ import (
 	"database/sql"
 	"errors"
 	"strings"
+
+	"phonghop/server/internal/store/sqlcommon"
 )
 
 // ExportRows reads the given columns of every row of a table and passes each row to a callback. It is used to move a
@@ -26,6 +28,11 @@ func (db *DB) ExportRows(ctx context.Context, table string, columns []string, ea
 
 			if err := rows.Scan(dest...); err != nil {
 				return err
+			}
+			for i, value := range row {
+				if data, isBlob := value.([]byte); isBlob { // the driver returns an empty one as nil, which would become NULL
+					row[i] = sqlcommon.EmptyIfNil(data)
+				}
 			}
 			if err := each(row); err != nil {
 				return err
