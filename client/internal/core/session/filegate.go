@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"iter"
 	"maps"
 	"slices"
 	"sync"
@@ -212,14 +213,39 @@ func (g *FileGate) nextRequest() (r protocol.FileStatesRequest, ok bool) {
 	return r, r.Version == "" || len(r.Files) > 0 || len(r.Stored) > 0
 }
 
-// wantedFiles lists the files to ask about. The server adds those that the device has received. The caller holds the session lock.
+// wantedFiles lists the files to ask about: those that the device shows, and their other places whose states it has. The server adds
+// those that the device has received. The caller holds the session lock.
 func (g *FileGate) wantedFiles() []DocumentRef {
-	refs := slices.AppendSeq(slices.Collect(maps.Keys(g.watched)), maps.Keys(g.ofServer))
-	for id := range g.replica.subscribedMeetingIDs() {
+	refs := g.watchedFilesAndThoseOf(g.replica.subscribedMeetingIDs())
+	if len(g.ofServer) == 0 {
+		return refs
+	}
+
+	isShown := hashesOf(refs)
+	for ref := range g.ofServer {
+		if isShown[ref.Hash] {
+			refs = append(refs, ref)
+		}
+	}
+
+	return refs
+}
+
+func (g *FileGate) watchedFilesAndThoseOf(meetingIDs iter.Seq[string]) []DocumentRef {
+	refs := slices.Collect(maps.Keys(g.watched))
+	for id := range meetingIDs {
 		m, _ := g.replica.ConfirmedMeeting(id)
 		refs = append(refs, filesOf(id, m, g.me)...)
 	}
 	return refs
+}
+
+func hashesOf(refs []DocumentRef) map[string]bool {
+	hashes := map[string]bool{}
+	for _, ref := range refs {
+		hashes[ref.Hash] = true
+	}
+	return hashes
 }
 
 // unreportedCopies lists the next stored copies for the report. The caller holds the session lock.
@@ -248,6 +274,11 @@ func (g *FileGate) apply(request protocol.FileStatesRequest, reply protocol.File
 	for _, s := range reply.States {
 		states[DocumentRef(s.FileRef)] = s.FileState
 	}
+	if len(states) > 0 { // a file that the device no longer knows is asked about when it appears again
+		isKnown := hashesOf(g.watchedFilesAndThoseOf(g.replica.knownMeetingIDs()))
+		maps.DeleteFunc(states, func(ref DocumentRef, _ meeting.FileState) bool { return !isKnown[ref.Hash] })
+	}
+	maps.DeleteFunc(g.answered, func(ref DocumentRef, _ bool) bool { return states[ref] != g.ofServer[ref] })
 	isSame := maps.Equal(states, g.ofServer)
 	g.mu.Unlock()
 
@@ -275,7 +306,9 @@ func (g *FileGate) finish(request protocol.FileStatesRequest, reply protocol.Fil
 		g.answered[DocumentRef(ref)] = true
 	}
 	for _, s := range reply.States {
-		g.answered[DocumentRef(s.FileRef)] = true
+		if _, isKept := g.ofServer[DocumentRef(s.FileRef)]; isKept {
+			g.answered[DocumentRef(s.FileRef)] = true
+		}
 	}
 	for _, c := range request.Stored {
 		g.reported[c] = true

@@ -137,7 +137,7 @@ func (p Pages) recallPanel(r *pane.Remote[protocol.Recalls], recall protocol.Rec
 	}
 
 	name := widget.NewText(recall.Name, widget.StyleStrong)
-	return widget.NewPanel(widget.Column(4, name, widget.NewText(details, widget.StyleSecondary), buttons))
+	return widget.NewPanel(widget.Column(theme.Gap, widget.Column(4, name, widget.NewText(details, widget.StyleSecondary)), buttons))
 }
 
 // OpenRegister opens the register of state secrets, newest entry first.

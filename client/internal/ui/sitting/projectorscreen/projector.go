@@ -290,12 +290,12 @@ func (p *Page) drawCurrentItem() fyne.CanvasObject {
 	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
 		top := widget.WithPadding(28, 10, widget.NewText(v.Title, widget.StyleSecondary))
 		return widget.NewTopMiddleBottomLayout(top, voteview.NewSlide(*v.Vote, p.slideIndex(), p.voteTime), p.footer())
+	case v.IsDocumentWithheld:
+		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.withheld"))
 	case v.Page == 0 && len(v.Questions) > 0:
 		return p.questionsCard()
 	case v.Page == 0:
 		return p.messageCard(v.Title, numberedTitle(v.Item), v.Item.Unit)
-	case p.projectorView.IsDocumentWithheld:
-		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.withheld"))
 	case p.doc == nil:
 		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.loading"))
 	}
