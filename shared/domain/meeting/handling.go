@@ -28,6 +28,9 @@ const (
 	RecallNow          RecallTime = "now"
 )
 
+// recallTimes lists the valid times, the latest first.
+var recallTimes = []RecallTime{"", RecallAfterMeeting, RecallAfterItem, RecallNow}
+
 // Handling holds the rules for a confidential document. The zero value means an ordinary document.
 type Handling struct {
 	// Watermark is true for every confidential document. Readers get only page images that show their name and the
@@ -67,6 +70,14 @@ func (h Handling) Merge(other Handling) Handling {
 	}
 	h.Grade = cmp.Or(h.Grade, other.Grade)
 	return h
+}
+
+// Tighten adds other rules of the same document. Unlike Merge, it takes the earlier time of recall.
+func (h Handling) Tighten(other Handling) Handling {
+	if slices.Index(recallTimes, other.Recall) > slices.Index(recallTimes, h.Recall) {
+		h.Recall = other.Recall
+	}
+	return h.Merge(other)
 }
 
 // IsRecalled reports whether a document of the item that has these rules is recalled now.
@@ -269,6 +280,42 @@ func (d *decision) liftRecall(c LiftRecall) error {
 	return nil
 }
 
+// ReapplyHandling adds rules that a restore has undone to each document of an item that has a file. It never weakens a rule. The
+// server sends it for an administrator, who need not take part in the meeting. See SPEC [E18].
+type ReapplyHandling struct {
+	Item     ItemID   `json:"item"`
+	Hash     string   `json:"hash"`
+	Handling Handling `json:"handling"`
+}
+
+// Kind implements Command.
+func (ReapplyHandling) Kind() string { return "document.reapply_handling" }
+
+var _ = declare(command[ReapplyHandling]{byServer: (*decision).reapplyHandling, purposes: meetingsAndPolls})
+
+func (d *decision) reapplyHandling(c ReapplyHandling) error {
+	content := d.state.Contents[c.Item]
+	for _, doc := range content.Documents {
+		if !doc.HasFile(c.Hash) {
+			continue
+		}
+
+		rules := doc.Handling.Tighten(c.Handling)
+		for _, removed := range content.RemovedFiles {
+			if doc.HasFile(removed.Hash) { // the event drops this entry, which must not end its recall
+				rules = rules.Tighten(removed.Handling)
+				rules.Recall = RecallNow
+			}
+		}
+
+		if err := d.changeHandling(c.Item, doc, rules); err != nil {
+			return err
+		}
+	}
+
+	return nil
+}
+
 // changeHandling validates a document's new rules, and emits an event if they differ from its present ones.
 func (d *decision) changeHandling(item ItemID, doc Document, h Handling) error {
 	h = h.WithImpliedRules()
@@ -279,7 +326,7 @@ func (d *decision) changeHandling(item ItemID, doc Document, h Handling) error {
 		return newRefusal(ConfidentialElsewhere, "hash")
 	case d.state.IsUnitDraft: // the rules would apply to the file in all meetings
 		return newRefusal(BadState, "unit_draft")
-	case !slices.Contains([]RecallTime{"", RecallAfterMeeting, RecallAfterItem, RecallNow}, h.Recall):
+	case !slices.Contains(recallTimes, h.Recall):
 		return newRefusal(Invalid, "recall")
 	case h.Grade == GradeTopSecret, h.Grade == GradeAbsoluteSecret:
 		return newRefusal(GradeTooHigh, "grade")

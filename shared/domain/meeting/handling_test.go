@@ -176,3 +176,38 @@ func TestOnlyASecretaryLiftsARecallAndNeverThatOfASecret(t *testing.T) { // [A24
 		}
 	}
 }
+
+func TestReapplyingRulesNeverWeakensThem(t *testing.T) { // [E18]
+	w := newOpenMeeting(t)
+	doc, _ := w.state.Contents["alpha"].Document("annex")
+	expectRules := func(lost, want meeting.Handling) {
+		t.Helper()
+		command := meeting.ReapplyHandling{Item: "alpha", Hash: doc.Versions[0].Hash, Handling: lost}
+		if _, err := meeting.Decide(w.state, meeting.Actor{Person: secretary}, command, time.Now()); err == nil {
+			t.Error("a client may send the command")
+		}
+
+		events, err := meeting.Decide(w.state, meeting.Actor{Person: "outsider", IsServer: true}, command, time.Now())
+		if err != nil || len(events) == 0 || events[0].Body.(meeting.DocumentHandlingSet).Handling != want {
+			t.Errorf("%+v: got %+v, %v; want %+v", lost, events, err, want)
+		}
+	}
+
+	rules := meeting.Handling{NoDownload: true, Recall: meeting.RecallAfterItem}
+	w.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "annex", Handling: rules})
+	expectRules(
+		meeting.Handling{NoOffline: true, Recall: meeting.RecallAfterMeeting},
+		meeting.Handling{Watermark: true, NoDownload: true, NoOffline: true, Recall: meeting.RecallAfterItem},
+	)
+
+	w.mustDo(t, secretary, meeting.RemoveDocument{Item: "alpha", Document: "annex"})
+	w.mustDo(t, secretary, meeting.AttachDocument{
+		Item:     "alpha",
+		Document: "again",
+		Hash:     doc.Versions[0].Hash,
+		Name:     "a.pdf",
+		Pages:    1,
+		Bytes:    1,
+	})
+	expectRules(meeting.Handling{Watermark: true}, meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallNow})
+}
