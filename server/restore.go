@@ -12,16 +12,19 @@ import (
 
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/ops/doctor"
+	"phonghop/server/internal/ops/restoredfiles"
+	"phonghop/server/internal/store/sqlite"
 	"phonghop/shared/domain/workday"
 )
 
 type restoreCommand struct {
 	DataDir     string `name:"data" help:"The data folder: a new one, or one without a room." type:"path" placeholder:"DIR" env:"PHONGHOP_DATA"`
+	OldDataDir  string `name:"old-data" help:"The old data folder, which is only read. Files that were erased, recalled or made confidential in it are withheld until an administrator decides. Without a backup, it is compared with the restored room in --data, whose server must be stopped." type:"path" placeholder:"DIR"`
 	CheckOnly   bool   `name:"check" help:"Only read the backup to its end, and report whether it is intact."`
 	SkipDamaged bool   `help:"Leave out documents whose backup files are missing or damaged, instead of refusing."`
 	AssumeYes   bool   `name:"yes" help:"Do not ask for confirmation in a terminal."`
 	Lang        string `help:"Output language: vi or en. The default is vi, or en if the system locale is English." placeholder:"LANGUAGE" enum:"vi,en," default:""`
-	BackupPath  string `name:"file" arg:"" help:"The backup folder (for its newest backup), the .json file of one backup, or a file written by the backup command." type:"path"`
+	BackupPath  string `name:"file" arg:"" optional:"" help:"The backup folder (for its newest backup), the .json file of one backup, or a file written by the backup command." type:"path"`
 
 	recoveryKeyFlag `embed:""`
 }
@@ -29,6 +32,8 @@ type restoreCommand struct {
 const (
 	restoreWarningVietnamese = `
 Mọi việc đã làm sau thời điểm đó sẽ mất. Cần lưu ý:
+  - tệp đã bị xóa vĩnh viễn, thu hồi hoặc bảo mật sau đó sẽ có lại như tệp thường,
+    trừ những tệp tìm thấy trong bản sao lưu mới hơn hoặc thư mục dữ liệu cũ
   - người đã bị xóa sau đó sẽ có lại; hãy xóa lần nữa
   - mã PIN đã đổi sau đó trở về mã cũ; hãy đổi lại
   - webhook đã xóa hoặc sửa sau đó trở về như cũ; hãy kiểm tra
@@ -38,12 +43,22 @@ vẫn giữ ghi chú riêng và việc chưa gửi, và gửi lên sau khi đăn
 `
 	restoreWarningEnglish = `
 Everything done after that time is lost. In particular:
+  - files that were erased, recalled or made confidential since then are back as ordinary
+    files, except those that are found in a later backup or in the old data folder
   - people who were removed since then are back; remove them again
   - PINs that were changed since then are the old ones again; change them again
   - webhooks that were deleted or changed since then are the old ones again; check them
   - devices reported lost since then are no longer told to erase their data
 All sign-ins and calendar-feed addresses end, and all API keys are revoked. Devices
 keep their private notes and unsent work, and send them after signing in again.
+`
+	oldDataHintVietnamese = `
+Nếu còn thư mục dữ liệu cũ, kể cả khi đã hỏng, hãy thêm --old-data THƯ_MỤC để tìm các tệp đó.
+Nếu đã khôi phục xong, chạy restore chỉ với --data và --old-data, trước khi khởi động máy chủ.
+`
+	oldDataHintEnglish = `
+If you still have the old data folder, even a damaged one, add --old-data DIR to find those files.
+After the restore, run restore with only --data and --old-data, before you start the server.
 `
 )
 
@@ -67,6 +82,9 @@ var vietnameseRestoreErrors = []struct {
 		err:  backup.ErrSeveralServers,
 		text: "Thư mục này có bản sao lưu của nhiều máy chủ, hoặc của trước và sau một lần khôi phục. Hãy chọn một trong các thư mục dưới đây (giờ ghi theo UTC).",
 	},
+	{restoredfiles.ErrOtherRoom, "Thư mục ở --old-data là dữ liệu của một phòng họp khác. Chưa ghi gì."},
+	{errOldDataIsTarget, "--old-data phải là thư mục dữ liệu cũ, khác với thư mục ở --data."},
+	{sqlite.ErrLocked, "Máy chủ đang dùng thư mục dữ liệu này. Hãy dừng máy chủ trước."},
 	{fs.ErrNotExist, "Không tìm thấy tệp hoặc thư mục. Hãy kiểm tra đường dẫn và ổ đĩa."},
 	{fs.ErrPermission, "Không đủ quyền. Hãy chạy lại với quyền quản trị của máy."},
 	{nil, "Không khôi phục được."},
@@ -87,6 +105,9 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) error {
 	}
 	if !c.CheckOnly && c.DataDir == "" {
 		return errors.New(c.say("hãy chỉ ra thư mục dữ liệu: --data THƯ_MỤC", "name the data folder to restore into: --data DIR"))
+	}
+	if c.BackupPath == "" && (c.CheckOnly || c.OldDataDir == "") {
+		return errors.New(c.say("hãy chỉ ra thư mục hoặc tệp sao lưu", "name the backup folder or file"))
 	}
 
 	err := c.restore(ctx, out)
@@ -110,6 +131,13 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) error {
 var errRestoreCancelled = errors.New("cancelled")
 
 func (c restoreCommand) restore(ctx context.Context, out io.Writer) (err error) {
+	if err := c.checkOldData(); err != nil {
+		return err
+	}
+	if c.BackupPath == "" {
+		return c.addOldData(ctx, out)
+	}
+
 	if !c.CheckOnly {
 		if err := backup.CheckDataDirEmpty(c.DataDir); err != nil {
 			return err
@@ -133,7 +161,18 @@ func (c restoreCommand) restore(ctx context.Context, out io.Writer) (err error) 
 	if _, err := io.WriteString(out, c.describeBackup(b, !hasKey, time.Now())); err != nil || c.CheckOnly {
 		return err
 	}
+
+	later, err := c.readLaterData(ctx, b, out)
+	if err != nil {
+		return err
+	}
 	if err := c.askForConfirmation(out); err != nil {
+		return err
+	}
+
+	heldFiles := 0
+	b.Prepare = func(db *sqlite.DB) (err error) {
+		heldFiles, err = later.StoreFindings(ctx, db, time.Now())
 		return err
 	}
 	if err := b.Restore(ctx, c.DataDir); err != nil {
@@ -141,12 +180,17 @@ func (c restoreCommand) restore(ctx context.Context, out io.Writer) (err error) 
 	}
 
 	_, err = io.WriteString(out, c.say("\nĐã khôi phục phòng họp vào %s. Hãy khởi động máy chủ.\n",
-		"\nThe room is restored in %s. Start the server.\n", c.DataDir))
+		"\nThe room is restored in %s. Start the server.\n", c.DataDir)+c.describeHeldFiles(heldFiles))
 	return err
 }
 
 func (c restoreCommand) askForConfirmation(out io.Writer) error {
-	_, err := io.WriteString(out, c.say(restoreWarningVietnamese, restoreWarningEnglish))
+	warning := c.say(restoreWarningVietnamese, restoreWarningEnglish)
+	if c.OldDataDir == "" {
+		warning += c.say(oldDataHintVietnamese, oldDataHintEnglish)
+	}
+
+	_, err := io.WriteString(out, warning)
 	if err != nil || c.AssumeYes || !isInteractive(out) {
 		return err
 	}

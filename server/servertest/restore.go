@@ -6,7 +6,9 @@ import (
 	"path/filepath"
 
 	"phonghop/server/internal/ops/backup"
+	"phonghop/server/internal/ops/restoredfiles"
 	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 )
@@ -21,7 +23,7 @@ func (r *Room) Backup() (file string) {
 	return file
 }
 
-func (r *Room) restore(ctx context.Context, file, dir string) error {
+func (r *Room) restore(ctx context.Context, file, dir string, readsOldData bool) error {
 	key, err := backup.LoadUnconfirmedKey(r.dir)
 	if err != nil {
 		return err
@@ -32,6 +34,17 @@ func (r *Room) restore(ctx context.Context, file, dir string) error {
 		return err
 	}
 
+	later := restoredfiles.LaterData{RoomID: b.RoomID}
+	if readsOldData {
+		if err := later.Read(ctx, r.dir); err != nil {
+			return errors.Join(err, b.Close())
+		}
+	}
+
+	b.Prepare = func(db *sqlite.DB) error {
+		_, err := later.StoreFindings(ctx, db, b.Created)
+		return err
+	}
 	return errors.Join(b.Restore(ctx, dir), b.Close())
 }
 
@@ -39,11 +52,22 @@ func (r *Room) restore(ctx context.Context, file, dir string) error {
 // restore, all users are signed out.
 func (r *Room) RestoreBackup(file string) {
 	r.t.Helper()
+	r.restoreAndStart(file, false)
+}
+
+// RestoreBackupWithOldData is like RestoreBackup with the flag --old-data.
+func (r *Room) RestoreBackupWithOldData(file string) {
+	r.t.Helper()
+	r.restoreAndStart(file, true)
+}
+
+func (r *Room) restoreAndStart(file string, readsOldData bool) {
+	r.t.Helper()
 	r.Stop()
 	ctx := context.Background()
 
 	dir := filepath.Join(r.t.TempDir(), "data")
-	if err := r.restore(ctx, file, dir); err != nil {
+	if err := r.restore(ctx, file, dir, readsOldData); err != nil {
 		r.t.Fatal(err)
 	}
 

@@ -104,8 +104,9 @@ type (
 		// key is kept away from the server.
 		RecoverySheet bool `json:"recovery_sheet,omitempty"`
 		// LogMismatch is true if the server's last check found a broken hash chain, or data that differs from the log.
-		LogMismatch bool     `json:"log_mismatch,omitempty"`
-		HeldMail    HeldMail `json:"held_mail,omitzero"`
+		LogMismatch bool      `json:"log_mismatch,omitempty"`
+		HeldMail    HeldMail  `json:"held_mail,omitzero"`
+		HeldFiles   HeldFiles `json:"held_files,omitzero"`
 		// Clock is also given to secretaries, including those of a meeting.
 		Clock ClockProblem `json:"clock,omitempty"`
 	}

@@ -102,6 +102,8 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"IdentityLinks":          reflect.TypeFor[protocol.IdentityLinks](),
 	"MailSettings":           reflect.TypeFor[protocol.MailSettings](),
 	"MailRelease":            reflect.TypeFor[protocol.MailRelease](),
+	"RestoredFiles":          reflect.TypeFor[protocol.RestoredFiles](),
+	"RestoredFilesDecision":  reflect.TypeFor[protocol.RestoredFilesDecision](),
 	"MailTest":               reflect.TypeFor[protocol.MailTest](),
 	"MailTestResult":         reflect.TypeFor[protocol.MailTestResult](),
 	"SignatureTrust":         reflect.TypeFor[protocol.SignatureTrust](),

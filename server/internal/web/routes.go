@@ -7,6 +7,7 @@ import (
 
 	"phonghop/server/internal/export"
 	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/ops/restoredfiles"
 	"phonghop/server/internal/web/api"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
@@ -113,6 +114,13 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 
 	(&api.ClockHandler{Clock: c.Registry.Clock(), AuditLog: c.AuditLog}).Register(router)
 	(&api.ErasureHandler{Service: c.Erasure, Admission: c.Admission}).Register(router)
+	(&api.RestoredFilesHandler{Service: &restoredfiles.Service{
+		State:    c.Restore,
+		Registry: c.Registry,
+		Gate:     c.Gate,
+		Erasure:  c.Erasure,
+		AuditLog: c.AuditLog,
+	}}).Register(router)
 	(&api.IntegrationHandler{
 		Service:   &integration.Service{Registry: c.Registry, Gate: c.Gate, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
 		Keys:      c.APIKeys,

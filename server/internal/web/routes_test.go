@@ -121,6 +121,8 @@ var routeCases = []routeCase{
 	route("GET /sign-in/office/callback", "G21", denyAsFeatureDisabled),
 	route(protocol.GetMailSettings, "H34b", allowAdminsOnly),
 	route(protocol.SaveMailSettings, "H34b", allowAdminsOnly).withBody("{}"),
+	route(protocol.ListRestoredFiles, "E18", allowAdminsOnly),
+	route(protocol.DecideRestoredFiles, "E18", allowAdminsOnly).withBody(`{"action":"apply"}`),
 	route(protocol.ReleaseMail, "E17", allowAdminsOnly).withBody("{}"),
 	route(protocol.SendTestMail, "H34b", allowAdminsOnly).withBody("{}"),
 	route(protocol.ListIntegrations, "I2", allowAdminsOnly),

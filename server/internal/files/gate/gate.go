@@ -71,6 +71,7 @@ func New(ctx context.Context, config Config) (*Gate, error) {
 		return nil, err
 	}
 
+	g.HoldRestoredFiles()
 	return g, nil
 }
 

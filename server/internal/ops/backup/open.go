@@ -26,6 +26,9 @@ type Backup struct {
 	SkipDamagedDocuments bool
 	SkippedDocuments     []string
 
+	// Prepare changes the restored database before Restore puts it into the data folder. It may be nil.
+	Prepare func(*sqlite.DB) error
+
 	manifest *manifest
 	key      *RecoveryKey
 	fsys     fs.FS

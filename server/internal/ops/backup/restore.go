@@ -105,6 +105,12 @@ func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 		return err
 	}
 
+	if b.Prepare != nil {
+		if err := b.Prepare(db); err != nil {
+			return errors.Join(err, db.Close())
+		}
+	}
+
 	if err := errors.Join(db.RevokeAllSessions(ctx), apikey.RevokeAll(ctx, db.KVStore(), time.Now),
 		restorestate.Begin(ctx, db.KVStore(), b.Created, time.Now()), db.Close(), b.saveKey(temp)); err != nil {
 		return err

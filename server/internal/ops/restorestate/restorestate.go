@@ -1,5 +1,6 @@
 // Package restorestate records that a room was restored from a backup. The room then cannot know what left it after that backup,
-// such as document numbers and e-mails, so it asks before it could repeat them (SPEC [E17]). The answers are kept here too.
+// such as document numbers and e-mails, so it asks before it could repeat them (SPEC [E17]). The answers are kept here too,
+// and so are the findings about files that lost their protection (SPEC [E18]).
 package restorestate
 
 import (
@@ -40,9 +41,10 @@ func Begin(ctx context.Context, kv kvstore.Store, backupAt, now time.Time) error
 
 // State holds the open questions after a room's latest restore. It is safe for concurrent use.
 type State struct {
-	kv     kvstore.Store
-	mu     sync.Mutex
-	record record
+	kv       kvstore.Store
+	mu       sync.Mutex
+	record   record
+	findings map[string]Finding // by hash; replaced by each change
 }
 
 // Open loads a room's State. A room that was never restored has no questions.
@@ -52,7 +54,12 @@ func Open(ctx context.Context, kv kvstore.Store) (*State, error) {
 		return nil, fmt.Errorf("read the record of the last restore: %w", err)
 	}
 
-	return &State{kv: kv, record: r}, nil
+	findings, err := FindingKeyPrefix.All(ctx, kv)
+	if err != nil {
+		return nil, fmt.Errorf("read the files that are withheld after a restore: %w", err)
+	}
+
+	return &State{kv: kv, record: r, findings: findings}, nil
 }
 
 func (s *State) get() record {

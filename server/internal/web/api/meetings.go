@@ -111,6 +111,11 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 			out.Maintenance = &alerts
 			alerts.HeldMail = protocol.HeldMail{Count: count, BackupAt: h.Restore.BackupAt()}
 		}
+		if held := h.Restore.HeldFiles(); held.Count > 0 {
+			alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
+			out.Maintenance = &alerts
+			alerts.HeldFiles = held
+		}
 	}
 
 	if r.Caller.Person.Admin || r.Caller.Person.IsAuditor() {
