@@ -60,6 +60,7 @@ var (
 	ReadOfficial      = Kind{"inbox.read_official", icons.FileText} // one row for all unread documents
 	RecoverText       = Kind{"inbox.recover_text", icons.Undo2}     // of a refused command
 	ReadRestoreReport = Kind{"inbox.read_restore_report", icons.Undo2}
+	ReviewHeldFiles   = Kind{"inbox.review_held_files", icons.Undo2}
 	ReadAuditAlert    = Kind{"inbox.read_audit_alert", icons.Eye}
 	AcceptUnitDraft   = Kind{"inbox.accept_unit_draft", icons.Calendar}
 	ApproveExport     = Kind{"inbox.approve_export", icons.Download}
@@ -112,6 +113,9 @@ func Build(s Sources) []Row {
 func (s Sources) lossRows() (out []Row) {
 	if st := s.Meetings.Status; st.ResentNotes > 0 || st.LostTitles != "" || !st.RestoredTo.IsZero() {
 		out = append(out, Row{Kind: ReadRestoreReport})
+	}
+	if s.Meetings.Maintenance.HeldFiles.Undecided > 0 {
+		out = append(out, Row{Kind: ReviewHeldFiles, Route: route.Administration{Section: "restored-files"}})
 	}
 	for _, t := range s.Refused {
 		firstLine, _, _ := strings.Cut(t.Text, "\n")

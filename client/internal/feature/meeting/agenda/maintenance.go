@@ -25,6 +25,7 @@ type MaintenanceAlerts struct {
 	AuditAlert          bool      // the audit log has an alert that this auditor has not read
 	LostTitles          []string  // titles of items lost in a server restore
 	Clock               ClockAlert
+	HeldFiles           protocol.HeldFiles // withheld after a restore
 }
 
 // ClockAlert is a problem of the room's clock. The zero value means that there is none.
@@ -93,6 +94,7 @@ func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 	out.AuditAlert = u.AuditAlert
 	out.RecoverySheet = u.RecoverySheet
 	out.LogMismatch = u.LogMismatch
+	out.HeldFiles = u.HeldFiles
 
 	for _, id := range u.Guessed {
 		if p, ok := v.Roster.People[meeting.PersonID(id)]; ok {

@@ -27,10 +27,12 @@ const (
 	secretary
 	auditor
 	unitAdministrator
+	heldFilesReviewer // an administrator, while files are withheld after a restore
 )
 
 func accessOf(v agenda.MeetingsView) (out access) {
-	for i, holds := range []bool{v.CanAdminister, v.CanCreate, v.Me.Has(roster.Auditor), v.AdministersUnit} {
+	reviewsHeldFiles := v.CanAdminister && v.Maintenance.HeldFiles.Count > 0
+	for i, holds := range []bool{v.CanAdminister, v.CanCreate, v.Me.Has(roster.Auditor), v.AdministersUnit, reviewsHeldFiles} {
 		if holds {
 			out |= 1 << i
 		}
@@ -81,7 +83,14 @@ func allTabs() tabList {
 		}},
 		{"documents", "admin.documents", "issuer.title", administrator, func(s *Screen) view { return s.withRegister(s.units.Issuing()) }},
 		{"mail", "admin.mail", "", administrator, func(s *Screen) view { return serverstatus.Mail(s.host) }},
-		{"backups", "backups.title", "", administrator, func(s *Screen) view { return s.backupSection().View() }},
+		{"backups", "backups.title", "backups.title", administrator, func(s *Screen) view { return s.backupSection().View() }},
+		{
+			id:         "restored-files",
+			sectionKey: "backups.title",
+			labelKey:   "restored_files.title",
+			readers:    heldFilesReviewer,
+			create:     func(s *Screen) view { return serverstatus.RestoredFiles(s.host, s.env.RoomAdmin) },
+		},
 		{
 			id:         "security",
 			sectionKey: "security.title",

@@ -1,15 +1,18 @@
 package homescreen
 
 import (
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -35,6 +38,12 @@ func AddRestorePrompt(env shell.Env) {
 	})
 }
 
+// protectsFiles reports whether the user is an administrator, or a secretary of the room or of a meeting.
+func protectsFiles(v agenda.MeetingsView) bool {
+	isSecretaryOf := func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Secretary)) }
+	return v.CanAdminister || v.CanCreate || slices.ContainsFunc(v.List.Meetings, isSecretaryOf)
+}
+
 // showRestoreReport opens a dialog that lists the changes to resend after a restore, and those already resent.
 func showRestoreReport(env shell.Env) {
 	status := env.Agenda.Meetings().Status
@@ -42,6 +51,9 @@ func showRestoreReport(env shell.Env) {
 	if !status.RestoredTo.IsZero() {
 		restoredTo := datefmt.TimeAndDate(status.RestoredTo.Local())
 		text = append(text, i18n.T("restored.server_to", restoredTo))
+		if protectsFiles(env.Agenda.Meetings()) {
+			text = append(text, i18n.T("restored.files"))
+		}
 	}
 	if status.ResentNotes > 0 {
 		text = append(text, i18n.N("restored.notes", status.ResentNotes))
