@@ -10,30 +10,17 @@ import (
 	"phonghop/server/internal/store/blob"
 )
 
-// MarkErased makes every later use or upload of these files fail with CodeErased. Purge then removes their data. The
-// marks are kept in memory, so the caller must repeat them after a restart.
-func (s *Service) MarkErased(hashes ...string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, hash := range hashes {
-		s.erasedHashes[hash] = true
-	}
-}
-
-// UnmarkErased undoes MarkErased for a file that has been purged, or of which nothing was deleted.
-func (s *Service) UnmarkErased(hash string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.erasedHashes, hash)
-}
+// SetErasedCheck sets the function that reports whether a file is erased. Every use or upload of such a file fails with CodeErased,
+// and Purge removes its data. isErased must not block or call the Service. Until it is set, no file is erased.
+func (s *Service) SetErasedCheck(isErased func(hash string) bool) { s.erasedCheck.Store(&isErased) }
 
 // OnErasedUpload sets the function that is called when the bytes of an erased file have been uploaded. The upload
-// succeeds if f calls UnmarkErased. Set it before the first upload.
+// succeeds if f ends the erasure. Set it before the first upload.
 func (s *Service) OnErasedUpload(f func(ctx context.Context, hash string) error) {
 	s.onErasedUpload = f
 }
 
-// CheckNotErased returns a *Refusal with CodeErased if MarkErased was called for a file.
+// CheckNotErased returns a *Refusal with CodeErased if a file is erased.
 func (s *Service) CheckNotErased(hash string) error {
 	if s.isErased(hash) {
 		return Refuse(CodeErased, "%s", hash)
@@ -42,9 +29,8 @@ func (s *Service) CheckNotErased(hash string) error {
 }
 
 func (s *Service) isErased(hash string) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.erasedHashes[hash]
+	check := s.erasedCheck.Load()
+	return check != nil && (*check)(hash)
 }
 
 func (s *Service) withoutErased(hashes []string) []string {
@@ -151,7 +137,7 @@ func (s *Service) recordUse(hash string) (r Record, cached bool, err error) {
 	defer s.mu.Unlock()
 
 	switch {
-	case s.erasedHashes[hash]:
+	case s.isErased(hash):
 		return r, false, Refuse(CodeErased, "%s", hash)
 	case s.unusedHashesBeingDeleted[hash]:
 		return r, false, Refuse(CodeNotFound, "%s", hash)

@@ -21,7 +21,7 @@ func TestPurgeRemovesDocumentAndOriginalInEitherOrder(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		s.MarkErased(order...)
+		s.SetErasedCheck(func(hash string) bool { return hash == pdf || hash == office })
 		for _, hash := range order {
 			if err := s.Purge(t.Context(), hash); err != nil {
 				t.Fatal(err)

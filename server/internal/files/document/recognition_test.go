@@ -244,7 +244,7 @@ func TestOutlineAndChangesAreProvisionalUntilScansAreRecognized(t *testing.T) {
 			f.recognizeFor(t, 10)
 		}
 
-		f.MarkErased(first)
+		f.SetErasedCheck(func(hash string) bool { return hash == first })
 		if _, err := f.Changes(t.Context(), first, second); !errors.Is(err, &Refusal{Code: CodeErased}) {
 			t.Errorf("after erasure: %v", err)
 		}

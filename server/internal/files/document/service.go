@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 
 	"phonghop/server/internal/files/signature/trust"
 	"phonghop/server/internal/store/blob"
@@ -88,14 +89,16 @@ type Service struct {
 	previewMu sync.Mutex // held by Preview
 	replaceMu sync.Mutex // keeps replaceRecord from restoring a record that Delete removes
 
-	mu                     sync.Mutex
-	cachedRecordsByHash    map[string]Record        // cache
-	uploadCountByHash      map[string]int           // received uploads being inspected, by hash
-	fileDeletionDoneByHash map[string]chan struct{} // closed once a refused upload's file is deleted
-	damagedHashes          map[string]struct{}      // hashes of corrupt or missing files
+	mu                       sync.Mutex
+	cachedRecordsByHash      map[string]Record        // cache
+	uploadCountByHash        map[string]int           // received uploads being inspected, by hash
+	fileDeletionDoneByHash   map[string]chan struct{} // closed once a refused upload's file is deleted
+	damagedHashes            map[string]struct{}      // hashes of corrupt or missing files
+	usedHashes               map[string]bool          // see TakeRecentlyUsed
+	unusedHashesBeingDeleted map[string]bool          // see DeleteIfUnused
 
-	onErasedUpload                                     func(ctx context.Context, hash string) error // may be nil
-	erasedHashes, usedHashes, unusedHashesBeingDeleted map[string]bool                              // guarded by mu; see erase.go
+	erasedCheck    atomic.Pointer[func(hash string) bool]       // is set while background work is running
+	onErasedUpload func(ctx context.Context, hash string) error // may be nil
 }
 
 // New creates a Service and resumes unfinished background work.
@@ -126,7 +129,6 @@ func New(config Config) (*Service, error) {
 		damagedHashes:          map[string]struct{}{},
 	}
 
-	s.erasedHashes = map[string]bool{}
 	s.usedHashes = map[string]bool{}
 	s.unusedHashesBeingDeleted = map[string]bool{}
 	s.recognitions.taskAdded = make(chan struct{}, 1)

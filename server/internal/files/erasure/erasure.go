@@ -11,7 +11,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -60,14 +59,13 @@ type Service struct {
 	lastScrubAt  time.Time
 }
 
-// New creates a Service. From then on, the document service refuses the files that were erased earlier.
+// New creates a Service. From then on, the document service refuses erased files.
 func New(config Config) *Service {
 	s := &Service{config: config, wake: make(chan struct{}, 1), purgedHashes: map[string]bool{}}
 	firstFinish := make(chan struct{})
 	s.nextFinish.Store(&firstFinish)
 
-	erased := slices.Collect(maps.Keys(s.room().ErasedFiles))
-	config.Documents.MarkErased(erased...)
+	config.Documents.SetErasedCheck(func(hash string) bool { return config.Registry.Roster().StatePointer().ErasedFiles[hash] })
 	config.Documents.OnErasedUpload(s.admitUpload)
 	return s
 }
@@ -327,7 +325,6 @@ func (s *Service) commit(ctx context.Context, by roster.Person, r request) error
 		return err
 	}
 
-	s.config.Documents.MarkErased(r.Hash, cmp.Or(r.Original, r.Hash))
 	return s.checkAgain(ctx, r)
 }
 
@@ -365,7 +362,6 @@ func (s *Service) takeBack(ctx context.Context, by roster.Person, r request) err
 		if err != nil {
 			return err
 		}
-		s.config.Documents.UnmarkErased(hash)
 	}
 	return requestKeyPrefix.Key(r.Hash).Delete(ctx, s.config.KV)
 }

@@ -86,6 +86,5 @@ func (s *Service) admitUpload(ctx context.Context, hash string) error {
 	}
 
 	delete(s.purgedHashes, hash)
-	s.config.Documents.UnmarkErased(hash)
 	return nil
 }

@@ -116,7 +116,6 @@ func (s *Service) purge(ctx context.Context) error {
 
 	for hash := range s.room().ErasedFiles {
 		if !s.purgedHashes[hash] && !mustWait[hash] {
-			s.config.Documents.MarkErased(hash)
 			err := s.config.Documents.Purge(ctx, hash)
 			s.purgedHashes[hash] = err == nil
 			errs = append(errs, err)
