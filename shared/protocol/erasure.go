@@ -22,7 +22,7 @@ const (
 
 // Error codes of erasures.
 const (
-	CodeOfficialRecord = "official_record" // the file was voted on, counted, confirmed or graded, or is part of an official document
+	CodeOfficialRecord = "official_record" // the file was voted on, counted, confirmed or graded, or is part of an approved document
 	CodeUsedElsewhere  = "used_elsewhere"  // the file is used in more places than the request confirms
 	CodeErasureLimit   = "erasure_limit"   // an uploader may erase no more files today, or not this one again
 	CodeSecondPerson   = "second_person"   // an erasure or an export of the office needs another person's approval

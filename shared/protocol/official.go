@@ -56,8 +56,8 @@ const MaxChangedFigures = 10
 type OfficialStatus struct {
 	Document official.Document `json:"document"`
 	Step     official.Step     `json:"step,omitempty"`
-	// Outdated is true if the text or the facts have changed since the newest version was submitted. Such a version
-	// cannot be approved, and is issued only with AcceptOutdated. It is reported only to secretaries and chairs.
+	// Outdated is true if the text or the facts have changed since the newest version was submitted, or its file was erased.
+	// Such a version cannot be approved, and is issued only with AcceptOutdated. It is reported only to secretaries and chairs.
 	Outdated bool `json:"outdated,omitempty"`
 	// ChangedFigures has the first MaxChangedFigures of the text's Passage.ChangedFigures. It is reported like Outdated,
 	// unless the text is outdated.

@@ -27,15 +27,21 @@ type FileUsage struct {
 // FileUse is an event that added a file to a meeting, a shelf or a task. The file may have been removed since.
 type FileUse struct {
 	Hash, Name string
+	Event      string // its kind
 	Stream     protocol.StreamName
 	By         string
 	At         time.Time
 	IsTask     bool
 	Task       task.ID // "" unless the event names its task
-	// IsRecord is true for a file of an official document, for the form of a member's answer, and for any unknown kind of use.
+	// OfficialTitle is the kind of the official document that uses the file, such as "Biên bản". Such a use has no Name.
+	OfficialTitle string
+	// Source is the hash of the own or adopted text, if the event submits the file as its fair copy.
+	Source string
+	// IsRecord is true for a file of an approved official version, for the form of a member's answer, and for any unknown kind of use.
 	IsRecord bool
 	// IsDocument is true if the file became a document of a meeting or a shelf, and false for a submission or an answer.
 	IsDocument bool
+	Document   meeting.DocumentID // "" unless IsDocument
 	// IsRepeat is true if the event only removes the file, or shows an earlier use to another person. By is then not who added the file.
 	IsRepeat bool
 }
@@ -46,6 +52,9 @@ func (u *FileUsage) FileUses(ctx context.Context) (uses []FileUse, err error) {
 	if err != nil {
 		return nil, err
 	}
+
+	type officialDocument struct{ stream, kind, key string }
+	submittedSources := map[officialDocument]string{} // of the latest submission
 
 	for _, e := range entries {
 		if e.Stream == protocol.RoomStream {
@@ -62,6 +71,7 @@ func (u *FileUsage) FileUses(ctx context.Context) (uses []FileUse, err error) {
 
 		topic, _, _ := strings.Cut(body.Kind, ".")
 		use := FileUse{
+			Event:      body.Kind,
 			By:         e.By,
 			At:         e.At,
 			IsTask:     topic == "task",
@@ -69,17 +79,37 @@ func (u *FileUsage) FileUses(ctx context.Context) (uses []FileUse, err error) {
 			Task:       task.ID(textAt(body.Data, "task")),
 		}
 
-		// until it is submitted
-		isRecord := !use.IsTask && !use.IsDocument && topic != "submission" && body.Kind != official.Configured{}.Kind()
+		document := officialDocument{e.Stream, textAt(body.Data, "type"), textAt(body.Data, "key")}
+		if topic == "official" {
+			use.OfficialTitle = official.Kind(document.kind).TitleWithKey(document.key)
+		}
+		if use.IsDocument {
+			use.Document = meeting.DocumentID(textAt(body.Data, "document"))
+		}
+
+		isSubmission := body.Kind == official.VersionSubmitted{}.Kind()
+		isUnapprovedText := isSubmission || body.Kind == official.Configured{}.Kind()
+		isRecord := !use.IsTask && !use.IsDocument && topic != "submission" && !isUnapprovedText
 		use.IsRepeat = body.Kind == task.Shown{}.Kind() || body.Kind == meeting.DocumentRemoved{}.Kind()
 		use.Stream, _ = protocol.ParseStoredStream(e.Stream)
 
-		forEachFile(body.Data, func(hash, name string) {
+		add := func(hash, name string) {
+			use := use
 			use.Hash = hash
 			use.Name = name
 			use.IsRecord = isRecord && hash != textAt(body.Data, "answer", "file", "hash")
+			if isSubmission && hash == textAt(body.Data, "file", "hash") {
+				use.Source = textAt(body.Data, "source", "hash")
+				submittedSources[document] = use.Source
+			}
 			uses = append(uses, use)
-		})
+		}
+
+		forEachFile(body.Data, add)
+		isApproval := body.Kind == official.VersionApproved{}.Kind()
+		if isApproval && submittedSources[document] != "" { // the event names only the fair copy
+			add(submittedSources[document], "")
+		}
 	}
 
 	return uses, nil
@@ -141,8 +171,8 @@ func (u *FileUsage) ManagesFileUse(ctx context.Context, person roster.Person, us
 	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || addedToRemovedItem), err
 }
 
-// IsProtected reports whether a file with these uses must be kept: it has a secrecy grade, belongs to an official
-// document or to the submitted result of a task, or see meeting.State.IsDecidedOn. It loads their meetings.
+// IsProtected reports whether a file with these uses must be kept: it has a secrecy grade, belongs to an approved official
+// version or to the submitted result of a task, or see meeting.State.IsDecidedOn. It loads their meetings.
 func (u *FileUsage) IsProtected(ctx context.Context, uses []FileUse) (bool, error) {
 	for _, use := range uses {
 		switch {

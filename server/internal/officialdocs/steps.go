@@ -47,13 +47,18 @@ func (s *Service) Status(ctx context.Context, caller meeting.PersonID, id ID) (o
 		if err != nil {
 			return out, err
 		}
-		out.Outdated = current.digest != latest.TextDigest
+		out.Outdated = current.digest != latest.TextDigest || s.hasErasedFile(latest)
 		if !out.Outdated {
 			out.ChangedFigures = current.changedFigures
 		}
 	}
 
 	return out, nil
+}
+
+// hasErasedFile reports whether the submitted file of a version or its source was erased, so that it must be submitted again.
+func (s *Service) hasErasedFile(v official.Version) bool {
+	return s.Gate.State(protocol.FileRef{Hash: v.File.Hash}).IsErased() || s.Gate.State(protocol.FileRef{Hash: v.Source.Hash}).IsErased()
 }
 
 // Configure adds a document, or chooses its text, issuer, signer and recipients. A new text must be a file that the caller has
@@ -108,10 +113,13 @@ func (s *Service) Submit(ctx context.Context, caller meeting.PersonID, id ID, bo
 		Signers:     text.signers(),
 		Until:       body.CommentsUntil,
 	}
-	if text.digest != latest.TextDigest || latest.State == official.Draft { // after a return, a template or statistics may have changed
+
+	// After a return, a template or statistics may have changed.
+	if text.digest != latest.TextDigest || latest.State == official.Draft || s.hasErasedFile(latest) {
 		// Stored files are never deleted, so do not store one for a command that will be refused.
 		trial := cmd
 		trial.File = official.File{Hash: text.digest, Pages: 1, Bytes: 1}
+		trial.Source = official.File{} // storeFile gives the more exact refusal for an erased one
 		actor := meeting.Actor{Person: caller, IsServer: true, Roster: text.data.Office}
 		if _, err := meeting.Decide(o.state, actor, trial, s.Registry.Now()); err != nil {
 			return err

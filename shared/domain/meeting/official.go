@@ -259,7 +259,7 @@ func (o officialDecision) record(e official.Event) { o.emit(o.ref.Item, e) }
 
 func (o officialDecision) badState() error { return newRefusal(BadState, string(o.version.State)) }
 
-// checkNotErased refuses a file that was erased while the server prepared the command.
+// checkNotErased refuses an erased file. Nothing else keeps a command from overlapping with the erasure; see [H62].
 func (d *decision) checkNotErased(f official.File) error {
 	if d.actor.Roster.ErasedFiles[f.Hash] {
 		return newRefusal(NotFound, "hash")

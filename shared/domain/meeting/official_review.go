@@ -148,7 +148,8 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 		return err
 	}
 
-	if o.version.State != official.Submitted || !unchanged {
+	replacesErasedFile := o.checkNotErased(o.version.File) != nil
+	if o.version.State != official.Submitted || !unchanged || replacesErasedFile {
 		o.record(official.VersionSubmitted{
 			Target:     o.target,
 			File:       c.File,
@@ -328,6 +329,10 @@ func (c ApproveOfficial) decide(o officialDecision) error {
 		return o.badState()
 	case c.TextDigest != o.version.TextDigest:
 		return newRefusal(ChangedSinceRead, "text")
+	}
+
+	if err := cmp.Or(o.checkNotErased(o.version.File), o.checkNotErased(o.version.Source)); err != nil {
+		return err
 	}
 
 	for _, item := range o.state.ItemsConcludedIn(o.ref) {

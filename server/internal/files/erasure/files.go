@@ -37,6 +37,7 @@ func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.F
 	}
 
 	described := 0
+	officialTitle := ""
 	for _, use := range slices.Backward(uses) {
 		title, manages, err := s.config.Registry.FileUsage().ManagesFileUse(ctx, p, use)
 		if err != nil {
@@ -48,6 +49,7 @@ func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.F
 		file.Hash = use.Hash
 		file.Name = cmp.Or(file.Name, use.Name)
 		file.At = cmp.Or(file.At, use.At)
+		officialTitle = cmp.Or(officialTitle, use.OfficialTitle)
 
 		if manages && title != "" && !slices.Contains(file.Meetings, title) {
 			file.Meetings = slices.Insert(file.Meetings, 0, title)
@@ -59,6 +61,7 @@ func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.F
 		}
 	}
 
+	file.Name = cmp.Or(file.Name, officialTitle)
 	file.Places = max(countPlaces(uses, ""), 1)
 	return file, described > 0, nil
 }
@@ -138,7 +141,7 @@ func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query str
 	for _, uses := range newestFirst {
 		// describe loads meetings, so the cheap checks come first.
 		if room.ErasedFiles[uses[0].Hash] || slices.ContainsFunc(uses, func(u engine.FileUse) bool { return u.IsRecord }) ||
-			!slices.ContainsFunc(uses, func(u engine.FileUse) bool { return matches(u.Name) }) {
+			!slices.ContainsFunc(uses, func(u engine.FileUse) bool { return matches(cmp.Or(u.Name, u.OfficialTitle)) }) {
 			continue
 		}
 

@@ -525,3 +525,23 @@ func TestIssuedDocumentIsReachedFromItsListItsMeetingAndASearchHit(t *testing.T)
 		w.ExpectText("01/BB-UBND")
 	})
 }
+
+func TestSecretarySubmitsAgainAfterTheFileWasErased(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		closeMeeting(r, submitted)
+		erased := minutes(r).Latest().File.Hash
+		apptest.Fetch(r, apptest.Secretary, protocol.RequestErasure.With(protocol.EraseFileRequest{Reason: "Trình nhầm"}, erased))
+
+		w := showMinutes(r, apptest.Chair)
+		if w.Button(i18n.T("issuing.approve")) != nil {
+			r.T.Error("the chair is offered to approve an erased file")
+		}
+
+		w = showMinutes(r, apptest.Secretary)
+		r.Wait(time.Second) // the file states its time
+		press(w, "issuing.resubmit")
+		if minutes(r).Latest().File.Hash == erased {
+			r.T.Errorf("the version still has the erased file; the screen shows %q", w.Texts())
+		}
+	})
+}
