@@ -42,10 +42,32 @@ type ErasableFile struct {
 	At   time.Time `json:"at"` // when it was last added
 	// Meetings are the titles of the caller's meetings and shelves that have or once had the file.
 	Meetings []string `json:"meetings,omitempty"`
-	// Places counts all agenda items and folders that have or once had the file, also those that the caller cannot see.
-	// All tasks together count as one.
+	// Places counts all agenda items and folders that have or once had the file, or a related one that is erased with it. It includes
+	// those that the caller cannot see. All tasks together count as one.
 	Places int `json:"places"`
+	// Related are the other files from the same upload, the kept ones first. It has at most ErasureListLength entries.
+	Related []RelatedFile `json:"related,omitempty"`
 }
+
+// RelatedFile is a file that comes from the same upload as the one to erase. See [H60a].
+type RelatedFile struct {
+	// Name is empty unless the caller manages the file.
+	Name   string     `json:"name,omitempty"`
+	Origin FileOrigin `json:"origin"`
+	// IsKept is true if the file is protected from erasure. The others are erased too.
+	IsKept bool `json:"is_kept,omitempty"`
+}
+
+// FileOrigin is how a file was made.
+type FileOrigin string
+
+// The origins of a file.
+const (
+	OriginUpload   FileOrigin = "upload" // the others were made from it; it may also be a filled template
+	OriginTurned   FileOrigin = "turned"
+	OriginFairCopy FileOrigin = "fair_copy"
+	OriginSigned   FileOrigin = "signed"
+)
 
 // EraseFileRequest is the body of PUT /v1/erasures/{hash}.
 type EraseFileRequest struct {
@@ -84,6 +106,8 @@ type Erasure struct {
 	RequestedAt time.Time    `json:"requested_at"`
 	ApprovedBy  string       `json:"approved_by,omitempty"`
 	FinishedAt  time.Time    `json:"finished_at,omitzero"`
+	// Related is ErasableFile.Related, without names.
+	Related []RelatedFile `json:"related,omitempty"`
 	// UploadAllowed is true while the erased bytes may be uploaded again. MayAllowUpload is true if the caller can permit that.
 	UploadAllowed  bool `json:"upload_allowed,omitempty"`
 	MayAllowUpload bool `json:"may_allow_upload,omitempty"`

@@ -1,9 +1,9 @@
 // Package erasure removes data from a room for good: files that a room secretary or their uploader asks to erase, uploads that nothing
 // refers to, and the personal data of former staff. Service is the main type.
 //
-// An erasure takes effect with one event in the roster's stream, which also reaches every device. All later steps are
-// idempotent and are repeated after a restart, so a crash cannot leave a file half erased. Meetings keep their events,
-// and with them the file's name and hash.
+// An erasure takes effect with one event in the roster's stream. All later steps, including the events for the other files from the
+// same upload, are idempotent and are repeated after a restart, so a crash cannot leave an upload half erased. Meetings keep their
+// events, and with them the file's name and hash.
 package erasure
 
 import (
@@ -11,6 +11,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"math"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -93,9 +94,11 @@ const maxOwnErasures = 10
 // request is the stored form of an erasure. Its State and Backups are not stored.
 type request struct {
 	protocol.Erasure
-	Original    string    `json:"original,omitempty"`
-	FirstUsedAt time.Time `json:"first_used_at"`
-	ErasedAt    time.Time `json:"erased_at,omitzero"`
+	Original string `json:"original,omitempty"`
+	// Others are the files from the same upload that are erased too.
+	Others      []erasedFile `json:"others,omitempty"`
+	FirstUsedAt time.Time    `json:"first_used_at"`
+	ErasedAt    time.Time    `json:"erased_at,omitzero"`
 	// NeedsSecondCheck is true until checkAgain has passed. Nothing is deleted before that.
 	NeedsSecondCheck bool `json:"needs_second_check,omitempty"`
 	// IsOwnFile is true if the requester is no room secretary, and erases their own upload.
@@ -105,10 +108,41 @@ type request struct {
 	Viewers []roster.PersonID `json:"viewers"`
 }
 
+// erasedFile is a PDF, and the file that it was converted from if that is erased with it.
+type erasedFile struct {
+	Hash     string `json:"hash"`
+	Original string `json:"original,omitempty"`
+}
+
+// files returns the requested file, and then the Others.
+func (r request) files() []erasedFile { return append([]erasedFile{{r.Hash, r.Original}}, r.Others...) }
+
+// hashes returns the hashes of all files and their originals. The first is the requested one.
+func (r request) hashes() (all []string) {
+	for _, f := range r.files() {
+		all = append(all, f.Hash)
+		if f.Original != "" {
+			all = append(all, f.Original)
+		}
+	}
+	return all
+}
+
+// isAllIn reports whether a set has all of r's hashes.
+func (r request) isAllIn(set map[string]bool) bool {
+	return !slices.ContainsFunc(r.hashes(), func(hash string) bool { return !set[hash] })
+}
+
+// isAnyIn reports whether a set has one of r's hashes.
+func (r request) isAnyIn(set map[string]bool) bool {
+	return slices.ContainsFunc(r.hashes(), func(hash string) bool { return set[hash] })
+}
+
 func refuse(code, what string) error { return &roster.Refusal{Code: code, What: what} }
 
-// Request asks to erase a file. It takes effect at once, unless the security profile requires a second person. The
-// caller must be a room secretary who manages a use of the file, or its only user. Refusals are of type *roster.Refusal.
+// Request asks to erase a file, and the unprotected files from the same upload. It takes effect at once, unless the security profile
+// requires a second person. The caller must be a room secretary who manages a use of the file, or their only user.
+// Refusals are of type *roster.Refusal.
 func (s *Service) Request(ctx context.Context, by roster.Person, hash string, body protocol.EraseFileRequest) error {
 	reason, ok := text.CleanLine(body.Reason, 1, protocol.ErasureReasonLength)
 	if !ok {
@@ -133,7 +167,7 @@ func (s *Service) Request(ctx context.Context, by roster.Person, hash string, bo
 		return s.answerRepeat(ctx, by, hash)
 	}
 
-	r, err := s.newRequest(ctx, by, hash, max(body.Places, 1))
+	r, err := s.newRequest(ctx, by, hash, max(body.Places, 1), nil)
 	if err != nil {
 		return err
 	}
@@ -168,19 +202,20 @@ func (s *Service) checkLimits(ctx context.Context, r request) error {
 	all, err := s.loadRequests(ctx)
 	waiting, own := 0, 0
 	for _, o := range all {
-		waits := o.State == protocol.ErasureWaiting && o.Hash != r.Hash
+		isReplaced := slices.Contains(r.hashes(), o.Hash)
+		waits := o.State == protocol.ErasureWaiting && !isReplaced
 		if waits {
 			waiting++
 		}
 		if o.RequestedBy == r.RequestedBy && (waits || r.RequestedAt.Sub(o.ErasedAt) < 24*time.Hour) {
 			own++
-			if o.Hash == r.Hash { // its record would be replaced, and so never count twice
+			if isReplaced { // it would never count twice
 				own = maxOwnErasures
 			}
 		}
 	}
 
-	isFullForUploaders := waiting >= maxWaitingRequests/2 || len(s.room().ErasedFiles) >= roster.MaxErasedFiles/2
+	isFullForUploaders := waiting >= maxWaitingRequests/2 || len(s.room().ErasedFiles)+len(r.Others) >= roster.MaxErasedFiles/2
 	switch {
 	case r.IsOwnFile && own >= maxOwnErasures:
 		return refuse(protocol.CodeErasureLimit, "erasures")
@@ -191,22 +226,32 @@ func (s *Service) checkLimits(ctx context.Context, r request) error {
 	return err
 }
 
-// newRequest checks that a person may erase a file that is used in at most the confirmed number of places.
-func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string, confirmedPlaces int) (r request, err error) {
-	usesByHash, err := s.usesByHash(ctx)
+// newRequest checks that a person may erase a file, which with its relatives is used in at most the confirmed number of places.
+// beingErased is as in familyOf.
+func (s *Service) newRequest(
+	ctx context.Context,
+	by roster.Person,
+	hash string,
+	confirmedPlaces int,
+	beingErased []string,
+) (r request, err error) {
+	all, err := s.loadInventory(ctx)
 	if err != nil {
 		return r, err
 	}
 
-	uses := usesByHash[hash]
-	file, ok, err := s.describe(ctx, by, uses)
-	if err != nil || !ok {
+	f, err := s.familyOf(ctx, all, hash, beingErased, math.MaxInt)
+	if err != nil {
+		return r, err
+	}
+
+	file, ok, err := s.describeFamily(ctx, by, f)
+	switch {
+	case err != nil || !ok:
 		return r, cmp.Or(err, refuse(protocol.CodeNotFound, "hash"))
-	}
-	if isProtected, err := s.config.Registry.FileUsage().IsProtected(ctx, uses); err != nil || isProtected {
-		return r, cmp.Or(err, refuse(protocol.CodeOfficialRecord, "hash"))
-	}
-	if file.Places > confirmedPlaces {
+	case f[0].isKept:
+		return r, refuse(protocol.CodeOfficialRecord, "hash")
+	case file.Places > confirmedPlaces:
 		return r, refuse(protocol.CodeUsedElsewhere, "places")
 	}
 
@@ -217,23 +262,38 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 			Places:      file.Places,
 			RequestedBy: string(by.ID),
 			RequestedAt: s.config.Now().UTC(),
+			Related:     file.Related,
 		},
-		FirstUsedAt: uses[0].At,
+		FirstUsedAt: slices.MinFunc(f.erasedUses(), func(a, b engine.FileUse) int { return a.At.Compare(b.At) }).At,
+		IsOwnFile:   !by.IsSecretary(),
+	}
+	for i := range r.Related {
+		r.Related[i].Name = "" // the Viewers may manage other files than the requester
 	}
 
-	r.IsOwnFile = !by.IsSecretary()
 	for _, p := range s.room().People {
 		if !p.IsSecretary() {
 			continue
 		}
-		if _, ok, err := s.describe(ctx, p, uses); err != nil {
+		if isViewer, err := s.mayQualify(ctx, p, f[0].uses); err != nil {
 			return r, err
-		} else if ok {
+		} else if isViewer {
 			r.Viewers = append(r.Viewers, p.ID)
 		}
 	}
 
-	r.Original, err = s.erasableOriginal(ctx, hash, usesByHash)
+	for _, m := range f[1:] {
+		if m.isKept {
+			continue
+		}
+		original, err := s.erasableOriginal(ctx, m.hash, all.usesByHash)
+		if err != nil {
+			return r, err
+		}
+		r.Others = append(r.Others, erasedFile{m.hash, original})
+	}
+
+	r.Original, err = s.erasableOriginal(ctx, hash, all.usesByHash)
 	return r, err
 }
 
@@ -257,13 +317,15 @@ func (s *Service) Approve(ctx context.Context, by roster.Person, hash string) er
 		return refuse(protocol.CodeSecondPerson, "")
 	}
 
-	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], hash, r.Places)
+	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], hash, r.Places, nil)
 	if err != nil {
 		return err
 	}
 
 	r.ApprovedBy = string(by.ID)
 	r.Original = current.Original
+	r.Others = current.Others
+	r.Related = current.Related
 	return s.erase(ctx, by, r)
 }
 
@@ -291,9 +353,12 @@ func (r request) isVisibleTo(p roster.Person) bool {
 	return mayReview(p) || r.RequestedBy == string(p.ID)
 }
 
-// requestOf returns the request for a file, if the person may see it.
+// requestOf returns the request for a file, or the one that it was erased with, if the person may see it.
 func (s *Service) requestOf(ctx context.Context, by roster.Person, hash string) (request, error) {
 	r, ok, err := s.load(ctx, hash)
+	if err == nil && !ok && s.room().ErasedFiles[hash] {
+		r, ok, err = s.latestErasureOf(ctx, hash)
+	}
 	if err == nil && (!ok || !r.isVisibleTo(by)) {
 		err = refuse(protocol.CodeNotFound, "hash")
 	}
@@ -309,7 +374,7 @@ func (s *Service) erase(ctx context.Context, by roster.Person, r request) error 
 	return nil
 }
 
-// commit sends the erasure's event. The request is saved first, so that every erased file has one.
+// commit sends the erasure's events. The request is saved first, so that every erased file has one.
 func (s *Service) commit(ctx context.Context, by roster.Person, r request) error {
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
@@ -320,44 +385,73 @@ func (s *Service) commit(ctx context.Context, by roster.Person, r request) error
 		return err
 	}
 
-	event := roster.EraseFile{Hash: r.Hash, Original: r.Original, RequestedBy: roster.PersonID(r.RequestedBy)}
-	if err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, event); err != nil {
+	if err := s.sendEvent(ctx, by, r, r.files()[0]); err != nil {
 		return err
 	}
 
 	return s.checkAgain(ctx, r)
 }
 
-// checkAgain completes an erasure after its event, or takes it back: the file may have been accepted or voted on since the request
-// was checked. Later commands cannot add the file anywhere, or put it to a vote. The caller holds workMu.
+// sendEvent does nothing for a file that is erased already.
+func (s *Service) sendEvent(ctx context.Context, by roster.Person, r request, f erasedFile) error {
+	event := roster.EraseFile{Hash: f.Hash, Original: f.Original, RequestedBy: roster.PersonID(r.RequestedBy)}
+	return s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, event)
+}
+
+// checkAgain completes an erasure after its first event, or takes all of it back: a file may have been accepted, approved or voted on
+// since the request was checked. The caller holds workMu.
 func (s *Service) checkAgain(ctx context.Context, r request) error {
-	if err := s.config.Registry.FileUsage().WaitForCommits(ctx); err != nil {
-		return err
-	}
-
-	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places)
-	if err == nil && r.Original != "" {
-		isOriginalInUse := current.Original == ""            // by another conversion
-		isHalfTakenBack := !s.room().ErasedFiles[r.Original] // takeBack was interrupted
-		if isOriginalInUse || isHalfTakenBack {
-			err = refuse(protocol.CodeUsedElsewhere, "places")
-		}
-	}
-
 	by := roster.Person{ID: roster.PersonID(cmp.Or(r.ApprovedBy, r.RequestedBy))}
+	err := s.eraseOthersAndCheck(ctx, by, r)
 	if _, isRefused := errors.AsType[*roster.Refusal](err); isRefused {
 		return cmp.Or(s.takeBack(ctx, by, r), err)
 	} else if err != nil {
 		return err
 	}
 
+	var errs []error
+	for _, other := range r.Others {
+		if err := requestKeyPrefix.Key(other.Hash).Delete(ctx, s.config.KV); err != nil { // r replaces an earlier request for it
+			return err
+		}
+		errs = append(errs, s.record(ctx, actionErased, by, request{Erasure: protocol.Erasure{Hash: other.Hash, Reason: r.Reason}}))
+	}
+
 	r.NeedsSecondCheck = false
-	return errors.Join(s.record(ctx, actionErased, by, r), s.save(ctx, r))
+	return errors.Join(errors.Join(errs...), s.record(ctx, actionErased, by, r), s.save(ctx, r))
 }
 
-// takeBack ends an erasure that has deleted nothing yet. The PDF comes last, so that an interrupted call is repeated.
+// eraseOthersAndCheck sends the remaining events of a request, and returns a *roster.Refusal unless the request would now erase the
+// same files. Later commands cannot add these anywhere, approve them, or put them to a vote.
+func (s *Service) eraseOthersAndCheck(ctx context.Context, by roster.Person, r request) error {
+	for _, other := range r.Others {
+		if err := s.sendEvent(ctx, by, r, other); err != nil {
+			return err
+		}
+	}
+	if err := s.config.Registry.FileUsage().WaitForCommits(ctx); err != nil {
+		return err
+	}
+
+	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places, r.hashes())
+	if err != nil {
+		return err
+	}
+
+	// A file is missing from current if it has become protected, and an original if another conversion of it has come into use.
+	isUnchanged := len(current.Others) == len(r.Others) &&
+		!slices.ContainsFunc(r.hashes(), func(hash string) bool { return !slices.Contains(current.hashes(), hash) })
+	isHalfTakenBack := !r.isAllIn(s.room().ErasedFiles)
+	if !isUnchanged || isHalfTakenBack {
+		return refuse(protocol.CodeUsedElsewhere, "places")
+	}
+
+	return nil
+}
+
+// takeBack ends an erasure that has deleted nothing yet. The requested file comes last, so that an interrupted call is repeated.
 func (s *Service) takeBack(ctx context.Context, by roster.Person, r request) error {
-	for _, hash := range []string{r.Original, r.Hash} {
+	for _, hash := range slices.Backward(r.hashes()) {
 		err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, roster.RestoreFile{Hash: hash})
 		if err != nil {
 			return err
@@ -427,7 +521,7 @@ func (s *Service) List(ctx context.Context, viewer roster.Person) (out protocol.
 // backup, so the times decide that.
 func (r request) isIn(b backup.Contents) bool {
 	mayHoldText := !b.Created.Before(r.FirstUsedAt) && (r.FinishedAt.IsZero() || b.Created.Before(r.FinishedAt))
-	return b.Has[r.Hash] || b.Has[r.Original] || mayHoldText
+	return r.isAnyIn(b.Has) || mayHoldText
 }
 
 func (s *Service) backupsOf(requests []request) (backups []backup.Contents, ok bool) {
@@ -437,7 +531,7 @@ func (s *Service) backupsOf(requests []request) (backups []backup.Contents, ok b
 
 	var hashes []string
 	for _, r := range requests {
-		hashes = append(hashes, r.Hash, cmp.Or(r.Original, r.Hash))
+		hashes = append(hashes, r.hashes()...)
 	}
 
 	backups, err := s.ListBackups(hashes)
@@ -459,9 +553,8 @@ func (s *Service) load(ctx context.Context, hash string) (r request, ok bool, er
 	}
 
 	erased := s.room().ErasedFiles
-	isFullyErased := erased[r.Hash] && (r.Original == "" || erased[r.Original])
 	switch {
-	case !r.UploadAllowedAt.IsZero() && !isFullyErased:
+	case !r.UploadAllowedAt.IsZero() && !r.isAllIn(erased):
 		r.State = protocol.ErasureRestored
 	case !erased[r.Hash]:
 		r.State = protocol.ErasureWaiting

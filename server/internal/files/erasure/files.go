@@ -28,14 +28,14 @@ func (s *Service) usesByHash(ctx context.Context) (map[string][]engine.FileUse, 
 	return byHash, err
 }
 
-// describe returns what a person may know about a file with these uses. ok is false unless the person is a room
-// secretary who manages a use, or the file is their own.
-func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.FileUse) (file protocol.ErasableFile, ok bool, err error) {
-	isOwn, err := s.isOwnFile(ctx, p, uses)
-	if err != nil || (!isOwn && !p.IsSecretary()) {
-		return file, false, err
-	}
-
+// describe returns what a person may know about the file with these uses, without its Places. ok is false unless they manage a use,
+// or isOwn is true.
+func (s *Service) describe(
+	ctx context.Context,
+	p roster.Person,
+	uses []engine.FileUse,
+	isOwn bool,
+) (file protocol.ErasableFile, ok bool, err error) {
 	described := 0
 	officialTitle := ""
 	for _, use := range slices.Backward(uses) {
@@ -62,7 +62,6 @@ func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.F
 	}
 
 	file.Name = cmp.Or(file.Name, officialTitle)
-	file.Places = max(countPlaces(uses, ""), 1)
 	return file, described > 0, nil
 }
 
@@ -80,9 +79,10 @@ func countPlaces(uses []engine.FileUse, except string) int {
 	return len(places)
 }
 
-// isOwnFile reports whether a person uploaded a file and nobody else has used it. Besides their private shelf it may be in
-// one place, and if it is a document there, they must still manage it, and the meeting must not be closed.
-func (s *Service) isOwnFile(ctx context.Context, p roster.Person, uses []engine.FileUse) (bool, error) {
+// isOwnFile reports whether a person uploaded a file and nobody else has any of the uses, which include those of the files that are
+// erased with it. Besides their private shelf these may be in one place, and if they are documents there, the person must still manage
+// them, and the meeting must not be closed.
+func (s *Service) isOwnFile(ctx context.Context, p roster.Person, hash string, uses []engine.FileUse) (bool, error) {
 	if len(uses) == 0 || slices.ContainsFunc(uses, func(u engine.FileUse) bool { return u.By != string(p.ID) && !u.IsRepeat }) ||
 		countPlaces(uses, meeting.PrivateShelfID(p.ID)) > 1 {
 		return false, nil
@@ -100,7 +100,7 @@ func (s *Service) isOwnFile(ctx context.Context, p roster.Person, uses []engine.
 		}
 	}
 
-	return s.config.Documents.UploadedBy(ctx, uses[0].Hash, string(p.ID))
+	return s.config.Documents.UploadedBy(ctx, hash, string(p.ID))
 }
 
 // erasableOriginal returns the hash of the file that a document was converted from. It returns "" if there is none, or if another
@@ -120,12 +120,13 @@ func (s *Service) erasableOriginal(ctx context.Context, hash string, usesByHash 
 }
 
 // FindFiles returns the files that a person may ask to erase, and whose names contain all words of query,
-// regardless of case and accents. It includes earlier versions and removed documents.
+// regardless of case and accents. It includes earlier versions and removed documents. The files from one upload are
+// one entry, which is the newest that qualifies.
 func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query string) (protocol.ErasableFiles, error) {
 	room := s.room()
 	out := protocol.ErasableFiles{Files: []protocol.ErasableFile{}, SecondPerson: room.Profile.Policy().SecondPersonForErasing}
 
-	usesByHash, err := s.usesByHash(ctx)
+	all, err := s.loadInventory(ctx)
 	if err != nil {
 		return out, err
 	}
@@ -135,17 +136,36 @@ func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query str
 		name = text.LowerWithoutAccents(name)
 		return !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(name, w) })
 	}
-	newestFirst := slices.SortedFunc(maps.Values(usesByHash), func(a, b []engine.FileUse) int {
-		return cmp.Or(b[len(b)-1].At.Compare(a[len(a)-1].At), cmp.Compare(a[0].Hash, b[0].Hash))
+	newestFirst := slices.SortedFunc(maps.Values(all.usesByHash), func(a, b []engine.FileUse) int {
+		lastA, lastB := a[len(a)-1], b[len(b)-1]
+		// An own text comes before the fair copy that was submitted with it.
+		return cmp.Or(lastB.At.Compare(lastA.At), cmp.Compare(lastA.Source, lastB.Source), cmp.Compare(lastA.Hash, lastB.Hash))
 	})
+
+	isListed := map[string]bool{}
 	for _, uses := range newestFirst {
-		// describe loads meetings, so the cheap checks come first.
-		if room.ErasedFiles[uses[0].Hash] || slices.ContainsFunc(uses, func(u engine.FileUse) bool { return u.IsRecord }) ||
-			!slices.ContainsFunc(uses, func(u engine.FileUse) bool { return matches(cmp.Or(u.Name, u.OfficialTitle)) }) {
+		hash := uses[0].Hash
+		hasMatchingName := slices.ContainsFunc(uses, func(u engine.FileUse) bool { return matches(cmp.Or(u.Name, u.OfficialTitle)) })
+		if isListed[hash] || room.ErasedFiles[hash] || isRecord(uses) || !hasMatchingName {
 			continue
 		}
 
-		file, ok, err := s.describe(ctx, viewer, uses)
+		// This loads only the viewer's meetings, so it comes before the search for protection.
+		if mayQualify, err := s.mayQualify(ctx, viewer, uses); err != nil {
+			return out, err
+		} else if !mayQualify {
+			continue
+		}
+
+		f, err := s.familyOf(ctx, all, hash, nil, maxCheckedUses)
+		if err != nil {
+			return out, err
+		}
+		if f[0].isKept {
+			continue
+		}
+
+		file, ok, err := s.describeFamily(ctx, viewer, f)
 		if err != nil {
 			return out, err
 		}
@@ -153,10 +173,9 @@ func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query str
 			continue
 		}
 
-		if isProtected, err := s.config.Registry.FileUsage().IsProtected(ctx, uses[max(0, len(uses)-maxCheckedUses):]); err != nil {
-			return out, err
-		} else if !isProtected {
-			out.Files = append(out.Files, file)
+		out.Files = append(out.Files, file)
+		for _, m := range f {
+			isListed[m.hash] = true
 		}
 
 		if len(out.Files) == protocol.ErasureListLength {

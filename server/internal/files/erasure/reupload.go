@@ -14,8 +14,9 @@ import (
 // the file back.
 const reuploadWindow = 24 * time.Hour
 
-// AllowUpload lets the bytes of an erased file be uploaded again within a day. The file stays erased until then. The caller
-// must be a room secretary who managed the file. An uploader's own erasure can be undone by them or by any room secretary.
+// AllowUpload lets the bytes of an erased file, and of those that were erased with it, be uploaded or made again within a day. Each stays
+// erased until then. The caller must be a room secretary who managed the file.
+// An uploader's own erasure can be undone by them or by any room secretary.
 func (s *Service) AllowUpload(ctx context.Context, by roster.Person, hash string) error {
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
@@ -51,14 +52,30 @@ func (r request) mayAllowUpload(p roster.Person) bool {
 	return p.IsSecretary() && slices.Contains(r.Viewers, p.ID)
 }
 
-// isErased reports whether a request's PDF or its original is erased. An upload restores only the one that it has.
+// isErased reports whether any of a request's files is erased. An upload restores only the one that it has.
 func (s *Service) isErased(r request) bool {
 	erased := s.room().ErasedFiles
-	return erased[r.Hash] || (erased[r.Original] && !r.ErasedAt.IsZero())
+	return erased[r.Hash] || (r.isAnyIn(erased) && !r.ErasedAt.IsZero())
 }
 
 func (r request) isUploadAllowed(now time.Time) bool {
 	return !r.UploadAllowedAt.IsZero() && now.Sub(r.UploadAllowedAt).Abs() < reuploadWindow
+}
+
+// latestErasureOf returns the newest request that has erased a hash. A second erasure of a restored file replaces the request that
+// named its relatives, so it stands for those too.
+func (s *Service) latestErasureOf(ctx context.Context, hash string) (latest request, ok bool, err error) {
+	all, err := s.loadRequests(ctx)
+	all = slices.DeleteFunc(all, func(r request) bool { return r.State == protocol.ErasureWaiting || r.ErasedAt.IsZero() })
+	slices.SortFunc(all, func(a, b request) int { return b.ErasedAt.Compare(a.ErasedAt) }) // an original can have several conversions
+
+	for _, wanted := range s.config.Gate.FilesOfSameUpload(hash) {
+		if at := slices.IndexFunc(all, func(r request) bool { return slices.Contains(r.hashes(), wanted) }); at >= 0 {
+			return all[at], true, nil
+		}
+	}
+
+	return latest, false, err
 }
 
 // admitUpload ends the erasure of a hash that is being uploaded, if AllowUpload permits that.
@@ -66,14 +83,7 @@ func (s *Service) admitUpload(ctx context.Context, hash string) error {
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
 
-	all, err := s.loadRequests(ctx)
-	var latest request // one original can have been erased with several conversions
-	for _, r := range all {
-		if (r.Hash == hash || r.Original == hash) && r.ErasedAt.After(latest.ErasedAt) {
-			latest = r
-		}
-	}
-
+	latest, _, err := s.latestErasureOf(ctx, hash)
 	if !latest.isUploadAllowed(s.config.Now()) {
 		return err
 	}

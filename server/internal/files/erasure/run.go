@@ -86,8 +86,7 @@ func (s *Service) Finish(ctx context.Context) error {
 	purgeErr := s.purge(ctx)
 	all, err := s.loadRequests(ctx)
 	purged := slices.DeleteFunc(all, func(r request) bool {
-		isPurged := s.purgedHashes[r.Hash] && (r.Original == "" || s.purgedHashes[r.Original])
-		return r.State != protocol.ErasureErasing || !isPurged
+		return r.State != protocol.ErasureErasing || !r.isAllIn(s.purgedHashes)
 	})
 
 	return errors.Join(purgeErr, err, s.scrub(ctx, purged))
@@ -108,8 +107,9 @@ func (s *Service) purge(ctx context.Context) error {
 		}
 		err := s.checkAgain(ctx, r) // a crash or a failure of the storage has interrupted it
 		if _, isTakenBack := errors.AsType[*roster.Refusal](err); err != nil && !isTakenBack {
-			mustWait[r.Hash] = true
-			mustWait[r.Original] = true
+			for _, hash := range r.hashes() {
+				mustWait[hash] = true
+			}
 			errs = append(errs, err)
 		}
 	}

@@ -17,7 +17,7 @@ import (
 // it is only ever read through that PDF; see File.OpenOriginal.
 type Derivation string
 
-// Derivations. The values are stored.
+// Derivations. The values are stored, and are those of protocol.FileOrigin.
 const (
 	TurnedCopy     Derivation = "turned"
 	FairCopy       Derivation = "fair_copy"
@@ -91,7 +91,11 @@ func (f File) StoreDerived(ctx context.Context, by Derivation, name string, cont
 		return d, err
 	}
 
-	return d, f.gate.sources.add(context.WithoutCancel(ctx), d.Hash, Source{Hash: f.Hash, By: by}, f.gate.now())
+	if err := f.gate.sources.add(context.WithoutCancel(ctx), d.Hash, Source{Hash: f.Hash, By: by}, f.gate.now()); err != nil {
+		return d, err
+	}
+
+	return d, f.check(FormExact) // an erasure during the upload did not know of the new file
 }
 
 // SourceOf returns what a file was made from. ok is false for an upload or a generated document.

@@ -123,10 +123,11 @@ func (v *erasePage) askForReason(f protocol.ErasableFile) {
 		help = "erase.waiting_help"
 	}
 
+	otherVersions := widget.NewText(i18n.T("erase.other_versions"), widget.StyleSecondary)
 	v.Shell.ShowForm(shell.FormDialog{
 		Title:       f.Name,
 		SubmitLabel: i18n.T(label),
-		Objects:     []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody), reason},
+		Objects:     append(display.RelatedFiles(f.Related), widget.NewText(i18n.T(help), widget.StyleBody), reason, otherVersions),
 		Submit: func() bool {
 			typed := []rune(strings.TrimSpace(reason.Text()))
 			if len(typed) == 0 {

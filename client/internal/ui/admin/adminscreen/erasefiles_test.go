@@ -152,3 +152,42 @@ func TestErasureLayouts(t *testing.T) {
 		w.ExpectSnapshot("erase-backups-phone-dark")
 	})
 }
+
+func TestErasingListsTheFilesFromTheSameUpload(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		const turnedFile = "Báo cáo tình hình kinh tế - xã hội tháng 11 (đã xoay trang).pdf"
+		r.DraftMeeting()
+		upload := erasableFile(r, apptest.Secretary, reportFile).Hash
+		turn := protocol.RotatePages.With(protocol.RotatePagesRequest{Degrees: 90}, apptest.MeetingID, string(apptest.ReportItem), upload)
+		turned := apptest.Fetch(r, apptest.Secretary, turn).Hash
+		r.Do(apptest.Secretary, meeting.ReplaceDocument{Item: apptest.ReportItem, Document: apptest.Report, Hash: turned, Name: turnedFile})
+
+		apptest.Amend(r, protocol.FindErasableFiles, func(found *protocol.ErasableFiles) {
+			for i, f := range found.Files {
+				if len(f.Related) > 0 {
+					found.Files[i].Related = append(f.Related, protocol.RelatedFile{Origin: protocol.OriginFairCopy, IsKept: true})
+					found.Files[i].Name = reportFile
+				}
+			}
+		})
+
+		w := r.OpenSection("erasures")
+		open := func() {
+			w.TapAction(i18n.T("erase.choose"))
+			w.PressCell(reportFile, 0)
+		}
+		open()
+		w.ExpectText(i18n.T("erase.related"), i18n.T("erase.related_kept")+"\n• "+i18n.T("erase.origin_fair_copy"))
+		checkPage(w, "erase-related", "erasures", open)
+
+		show(w, "erasures")
+		open()
+		w.Fill(i18n.T("erase.reason"), "Nhầm")
+		w.Tap(i18n.T("erase.continue"))
+		w.Tap(i18n.T("erase.yes"))
+		w.ExpectText(i18n.T("erase.related"), i18n.T("erase.backups_unknown"))
+		if erased := r.Roster().ErasedFiles; !erased[upload] || !erased[turned] {
+			r.T.Errorf("erased: %v", erased)
+		}
+	})
+}

@@ -116,6 +116,7 @@ func (p *pages) openErasure(hash string) {
 				widget.NewText(e.Reason, widget.StyleBody),
 				section.Note(p.requestedBy(e)),
 			}
+			objects = append(objects, display.RelatedFiles(e.Related)...)
 			if e.State == protocol.ErasureWaiting {
 				buttons := p.reviewButtons(e)
 				objects = append(objects, placesWarning(e.Places)...)
@@ -270,13 +271,9 @@ func (p *pages) openForm(file protocol.ErasableFile) {
 		help = i18n.T("erase.waiting_help")
 	}
 
-	objects := append([]fyne.CanvasObject{
-		widget.NewText(file.Name, widget.StyleHeading),
-		section.Note(describeFile(file)),
-	}, placesWarning(file.Places)...)
-	f.Open(
-		i18n.T("erase.title"),
-		label,
-		append(objects, reason.Field, widget.NewBanner(widget.BannerError, help, "", nil), section.Note(i18n.T("erase.kept")))...,
-	)
+	objects := []fyne.CanvasObject{widget.NewText(file.Name, widget.StyleHeading), section.Note(describeFile(file))}
+	objects = append(objects, display.RelatedFiles(file.Related)...)
+	objects = append(objects, placesWarning(file.Places)...)
+	remains := section.Note(i18n.Join(" ", i18n.T("erase.other_versions"), i18n.T("erase.kept")))
+	f.Open(i18n.T("erase.title"), label, append(objects, reason.Field, widget.NewBanner(widget.BannerError, help, "", nil), remains)...)
 }
