@@ -211,6 +211,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		Documents:  docs,
 		Deliveries: deps.Deliveries,
 		KV:         deps.KV,
+		AuditLog:   auditLog,
 		LAN:        lan,
 		Restore:    restored,
 		Now:        deps.Now,

@@ -9,10 +9,12 @@ package gate
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"log/slog"
 	"runtime"
 	"time"
 
+	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
@@ -29,6 +31,7 @@ type Config struct {
 	Documents  *document.Service
 	Deliveries DeliveryStore
 	KV         kvstore.Store
+	AuditLog   *audit.Log
 	LAN        *confidential.LAN
 	Restore    *restorestate.State
 	Now        func() time.Time
@@ -69,6 +72,9 @@ func New(ctx context.Context, config Config) (*Gate, error) {
 	}
 	if g.sources, err = openSourceTable(ctx, config.KV, g.records); err != nil {
 		return nil, err
+	}
+	if err := g.addEarlierSources(ctx, config); err != nil {
+		return nil, fmt.Errorf("find the sources of earlier files: %w", err)
 	}
 
 	return g, nil
