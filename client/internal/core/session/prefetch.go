@@ -188,6 +188,10 @@ func (pf *prefetcher) nextBatch(ctx context.Context) (batch []prefetchItem) {
 	}
 
 	for w := range pf.planner.plan() {
+		if !pf.mayStore(w) {
+			continue
+		}
+
 		if pf.attempts.has(w) {
 			pf.attempts.mark(w) // so that the next iteration starts after it
 		} else {
@@ -205,16 +209,19 @@ func (pf *prefetcher) nextBatch(ctx context.Context) (batch []prefetchItem) {
 func (pf *prefetcher) claim(ctx context.Context, w prefetchItem) bool {
 	pf.mu.Lock()
 	defer pf.mu.Unlock()
-	return pf.mayPrefetch(ctx) && pf.replica.isSubscribed(w.ref.Meeting) && pf.attempts.mark(w) && !pf.hasItem(w)
+	return pf.mayPrefetch(ctx) && pf.replica.isSubscribed(w.ref.Meeting) && pf.mayStore(w) && pf.attempts.mark(w) && !pf.hasItem(w)
+}
+
+// mayStore reports whether the state of an item's file lets the device store it. An item that it may not store must not count as an
+// attempt, because another place may allow the same file.
+func (pf *prefetcher) mayStore(w prefetchItem) bool {
+	key := pf.states.cacheKey(w.ref)
+	return key == w.ref.Hash || (key != "" && w.width != textRuns)
 }
 
 // hasItem reports whether the item is cached. A wider image of a page replaces a narrower one. A
-// provisional copy counts, and is left to the recognitionPoller. So does a part that the rules of a confidential document
-// exclude. The caller holds the session lock.
+// provisional copy counts, and is left to the recognitionPoller. The caller holds the session lock.
 func (pf *prefetcher) hasItem(w prefetchItem) bool {
-	if key := pf.states.cacheKey(w.ref); key == "" || (key != w.ref.Hash && w.width == textRuns) {
-		return true
-	}
 	if w.width > 0 {
 		return pf.parts.CachedImageWidth(w.ref, w.page) >= w.width
 	}
