@@ -110,7 +110,7 @@ func (g *FileGate) derive() {
 		}
 	}
 
-	current := newFileStates(ofMeetings, g.ofServer)
+	current := newFileStates(ofMeetings, g.ofServer, g.replica.isSubscribed)
 	old := g.states.Load()
 	if old == nil {
 		g.states.Store(current)

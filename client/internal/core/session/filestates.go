@@ -16,15 +16,18 @@ const OnlineOnly meeting.Code = "online_only"
 type fileStates struct {
 	byRef map[DocumentRef]meeting.FileState
 	// elsewhereByHash has, for each file that is not ordinary in some place, the reason that applies in the places without rules.
-	// It is "" if only a cached meeting says so, because that may be out of date.
+	// It is "" if only a subscribed meeting says so, because the device may not have caught up with it yet.
 	elsewhereByHash map[string]meeting.Code
 }
 
 // newFileStates combines the states that follow from the known meetings with those that the server has sent. The stricter one wins.
-func newFileStates(ofMeetings, ofServer map[DocumentRef]meeting.FileState) *fileStates {
+// A meeting that is not subscribed affects no other place, because the device would never learn that its rules have ended.
+func newFileStates(ofMeetings, ofServer map[DocumentRef]meeting.FileState, isSubscribed func(meetingID string) bool) *fileStates {
 	s := &fileStates{byRef: maps.Clone(ofMeetings), elsewhereByHash: map[string]meeting.Code{}}
 	for ref := range ofMeetings {
-		s.elsewhereByHash[ref.Hash] = ""
+		if isSubscribed(ref.Meeting) {
+			s.elsewhereByHash[ref.Hash] = ""
+		}
 	}
 
 	for ref, state := range ofServer {
@@ -80,7 +83,8 @@ func (s *fileStates) cacheKey(r DocumentRef) string {
 func (s *fileStates) changedFiles(old *fileStates) (hashes []string) {
 	for _, refs := range []map[DocumentRef]meeting.FileState{s.byRef, old.byRef} {
 		for r := range refs {
-			isSame := s.byRef[r] == old.byRef[r] && s.elsewhereByHash[r.Hash] == old.elsewhereByHash[r.Hash]
+			isSameElsewhere := s.isProtected(r.Hash) == old.isProtected(r.Hash) && s.elsewhereByHash[r.Hash] == old.elsewhereByHash[r.Hash]
+			isSame := isSameElsewhere && s.byRef[r] == old.byRef[r]
 			if !isSame && !slices.Contains(hashes, r.Hash) {
 				hashes = append(hashes, r.Hash)
 			}
