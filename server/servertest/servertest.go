@@ -37,6 +37,7 @@ import (
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/server/internal/web"
 	"phonghop/server/internal/web/api"
+	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/keypin"
@@ -537,6 +538,9 @@ func (r *Room) DocumentStore() document.Store { return r.deps.Documents }
 
 // Handler returns the server's HTTP handler, so that tests can call it directly without a network connection.
 func (r *Room) Handler() http.Handler { return r.web }
+
+// Routes returns all routes of the server.
+func (r *Room) Routes() []httpx.Route { return r.web.Routes() }
 
 // SignIn signs a person in and returns the session token.
 func (r *Room) SignIn(person string) string {

@@ -1,0 +1,392 @@
+//go:build !js
+
+package controller_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"image"
+	_ "image/jpeg" // the formats of page images
+	_ "image/png"
+	"io"
+	"net/http"
+	"net/url"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"phonghop/client/internal/core/session"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+var (
+	plantedWord       = regexp.MustCompile(`planted\d+x`)
+	convertedFileName = regexp.MustCompile(`planted\d+x \.docx`)
+)
+
+// plantedWordsIn returns the planted words in data, also those in a ZIP file and in gzip streams at any offset.
+func plantedWordsIn(data []byte) (words []string) {
+	for _, word := range plantedWord.FindAll(data, -1) {
+		words = append(words, string(word))
+	}
+
+	search := func(r io.Reader, err error) {
+		if err == nil {
+			content, _ := io.ReadAll(r) // other data may follow a stream
+			words = append(words, plantedWordsIn(content)...)
+		}
+	}
+
+	if archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data))); err == nil {
+		for _, f := range archive.File {
+			search(f.Open())
+		}
+	}
+
+	gzipMagic := []byte{0x1f, 0x8b, 8}
+	for at := bytes.Index(data, gzipMagic); at >= 0; at = bytes.Index(data, gzipMagic) {
+		search(gzip.NewReader(bytes.NewReader(data[at:])))
+		data = data[at+1:]
+	}
+
+	return words
+}
+
+// isCleanPage reports whether data is an image without a watermark. The fake renderer fills a page with one colour.
+func isCleanPage(data []byte) bool {
+	img, _, err := image.Decode(bytes.NewReader(data))
+	if err != nil {
+		return false
+	}
+
+	first := img.At(0, 0)
+	for y := range img.Bounds().Dy() {
+		for x := range img.Bounds().Dx() {
+			if img.At(x, y) != first {
+				return false
+			}
+		}
+	}
+
+	return true
+}
+
+// searchForSecrets fails the test if data has the word of a protected file. It returns all planted words.
+func (s *simulation) searchForSecrets(where string, data []byte) (words []string) {
+	words = plantedWordsIn(data)
+	if at := slices.IndexFunc(words, s.isSecret); at >= 0 {
+		s.t.Errorf("%s has the protected word %s", where, words[at])
+	}
+	return words
+}
+
+// fill returns a route's path for a file in a place, or "" if the route is for another kind of place.
+func (s *simulation) fill(route protocol.Template, d *modelDocument, f *modelFile) string {
+	values := map[string]string{
+		"meeting":  d.place.Meeting,
+		"item":     string(d.place.Item),
+		"task":     string(d.place.Task),
+		"document": string(d.id),
+		"hash":     f.hash,
+		"person":   string(d.place.owner()),
+		"export":   cmp.Or(s.oldExport, "none"),
+		"$":        "",
+	}
+
+	segments := strings.Split(strings.TrimPrefix(route.Pattern(), "GET "), "/")
+	for i, segment := range segments {
+		value, isKnown := values[strings.Trim(segment, "{}")]
+		switch {
+		case !strings.HasPrefix(segment, "{"):
+		case !isKnown:
+			segments[i] = "1"
+		case value == "":
+			return ""
+		default:
+			segments[i] = value
+		}
+	}
+
+	parameters := map[string]string{"q": sharedWords, "library": "1", "handling": "1", "width": strconv.Itoa(protocol.WidthThumb)}
+	if strings.Contains(route.Pattern(), "{hash}") {
+		parameters["from"] = d.versions[0].hash
+	}
+	if route == protocol.Template(protocol.GetPageTile) || route == protocol.Template(protocol.GetTaskPageTile) {
+		parameters["width"] = strconv.Itoa(protocol.TileWidth)
+		parameters["x"] = "0"
+		parameters["y"] = "0"
+	}
+
+	query := url.Values{}
+	for _, name := range route.QueryNames() {
+		if value, ok := parameters[name]; ok {
+			query.Set(name, value)
+		}
+	}
+
+	return strings.Join(segments, "/") + "?" + query.Encode()
+}
+
+// checkRoutes requests every GET route of the server for every file in every place that has ever had it.
+func (s *simulation) checkRoutes() {
+	wordsByRequest := map[[2]string][]string{} // by person and path
+	for _, d := range s.documents {
+		for _, f := range d.versions {
+			var showsWord []string
+			for _, route := range s.room.Routes() {
+				pattern := route.Template.Pattern()
+				// The text of a typeset PDF cannot be searched, and a public route without variables is the same for all rooms.
+				isTypeset := strings.Contains(route.Produces, "pdf") && !strings.Contains(pattern, "{hash}")
+				isStatic := route.Public && !strings.Contains(pattern, "{")
+				if route.Template.Method() != http.MethodGet || isTypeset || isStatic {
+					continue
+				}
+
+				person := d.place.owner()
+				if route.Scope != "" {
+					person = otherSystem
+				}
+
+				path := s.fill(route.Template, d, f)
+				request := [2]string{string(person), path}
+				if _, isDone := wordsByRequest[request]; !isDone && path != "" {
+					wordsByRequest[request] = s.checkRoute(person, pattern, path, s.access(d.place, f))
+				}
+				if slices.Contains(wordsByRequest[request], f.word) {
+					showsWord = append(showsWord, pattern)
+				}
+			}
+
+			for _, pattern := range s.routesThatMustShow(d, f) {
+				if !slices.Contains(showsWord, pattern) {
+					s.t.Errorf("%s lacks the ordinary file %s of %s", pattern, f, d)
+				}
+			}
+		}
+	}
+
+	s.checkExports()
+}
+
+// routesThatMustShow proves that the search for words can find them, and that a file comes back after its rules have ended.
+func (s *simulation) routesThatMustShow(d *modelDocument, f *modelFile) (patterns []string) {
+	switch {
+	case !s.isListed(d) || !s.isOrdinary(f):
+		return nil
+	case d.place == ownTask:
+		return []string{protocol.GetTaskFile.Pattern(), protocol.GetTaskPageText.Pattern()}
+	}
+
+	patterns = []string{protocol.GetDocument.Pattern(), protocol.GetDocumentInfo.Pattern(), protocol.GetTextRun.Pattern()}
+	if f == d.latest() {
+		patterns = append(patterns, protocol.SearchMeeting.Pattern())
+	}
+	if f == d.latest() && slices.Contains(meetingItems, d.place) {
+		patterns = append(patterns, "GET /api/v1/meetings/{meeting}/files/{hash}")
+	}
+
+	return patterns
+}
+
+// checkRoute returns the planted words in the response. allowed applies to the file that the path names, if any.
+func (s *simulation) checkRoute(person meeting.PersonID, pattern, path string, allowed access) (words []string) {
+	response := s.send(person, http.MethodGet, path, nil)
+	body := response.Body.Bytes()
+	isOfPlace := strings.Contains(pattern, "{meeting}") || strings.Contains(pattern, "{task}")
+	isHTML := strings.HasPrefix(response.Header().Get("Content-Type"), "text/html") // it shows the reason
+	isContent := isOfPlace && strings.Contains(pattern, "{hash}") && response.Code == http.StatusOK && !isHTML
+
+	switch {
+	case response.Code == http.StatusUnauthorized, response.Code == http.StatusTooManyRequests:
+		s.t.Errorf("%s was not searched: status %d", path, response.Code)
+	case isContent && allowed == withheld:
+		s.t.Errorf("%s serves a withheld file", path)
+	case isContent && allowed != ordinary && pattern == protocol.GetPageImage.Pattern() && isCleanPage(body):
+		s.t.Errorf("%s has no watermark", path)
+	}
+
+	if pattern == protocol.ReadAuditLog.Pattern() { // no rule covers the name of a file
+		body = convertedFileName.ReplaceAll(body, nil)
+	}
+
+	return s.searchForSecrets(path, body)
+}
+
+func (s *simulation) checkExports() {
+	request := protocol.CreateExport.With(protocol.ExportRequest{Kind: protocol.ExportData})
+	for _, person := range []meeting.PersonID{servertest.Secretary, servertest.Delegate} {
+		file := s.send(person, http.MethodGet, protocol.DownloadExport.At(call(s, person, request).ID).Path, nil)
+		words := s.searchForSecrets("the export of the "+string(person), file.Body.Bytes())
+		for _, d := range s.documents {
+			isExported := s.isListed(d) && slices.Contains(meetingItems, d.place) && s.isOrdinary(d.latest())
+			if isExported && !slices.Contains(words, d.latest().word) {
+				s.t.Errorf("the export of the %s lacks %s", person, d)
+			}
+		}
+	}
+
+	s.oldExport = call(s, servertest.Secretary, request).ID
+}
+
+// storedCopy is the clean or the watermarked copy of a file on a tablet.
+type storedCopy struct {
+	file          *modelFile
+	isWatermarked bool
+}
+
+// storedParts lists the files on a tablet's disk, and returns the decrypted parts of each copy.
+func (s *simulation) storedParts(d *tablet) map[storedCopy][][]byte {
+	cacheName := func(c storedCopy) string { return c.file.hash + map[bool]string{true: "-marked"}[c.isWatermarked] }
+	copyByFolder := map[string]storedCopy{}
+	for _, f := range s.files {
+		for _, c := range []storedCopy{{f, false}, {f, true}} {
+			sum := sha256.Sum256([]byte(cacheName(c)))
+			copyByFolder[hex.EncodeToString(sum[:12])] = c
+		}
+	}
+
+	paths, err := filepath.Glob(filepath.Join(d.dir, "*/*/page/*/*"))
+	s.must(err)
+
+	parts := map[storedCopy][][]byte{}
+	for _, path := range paths {
+		c, isKnown := copyByFolder[filepath.Base(filepath.Dir(path))]
+		if !isKnown {
+			s.t.Fatalf("%s is of no known file", path)
+		}
+
+		data, ok := d.Device.CurrentLogin().UserCache.GetDocumentPart(cacheName(c), filepath.Base(path))
+		if !ok {
+			s.t.Fatalf("the cache of the %s has lost track of a part of %s", d, c.file)
+		}
+		parts[c] = append(parts[c], data)
+	}
+
+	return parts
+}
+
+func (s *simulation) isAllowed(c storedCopy) bool {
+	if c.isWatermarked {
+		return s.bestAccess(c.file) == watermarked
+	}
+	return s.isOrdinary(c.file)
+}
+
+func (s *simulation) checkTablets() {
+	lists := map[*modelDocument][]protocol.Delivery{}
+	for _, doc := range s.documents {
+		if len(doc.protectedFiles()) > 0 || (doc.place.isItem() && s.isListed(doc)) {
+			request := protocol.ListDeliveries.At(doc.place.Meeting, string(doc.place.Item), string(doc.id))
+			lists[doc] = call(s, servertest.Secretary, request).Devices
+		}
+	}
+
+	for _, d := range s.tablets {
+		if state := d.Device.SessionView().ConnState; (state == session.ConnLive) == d.isOffline {
+			s.t.Fatalf("the %s is %s", d, state)
+		}
+
+		parts := s.storedParts(d)
+		for c := range parts {
+			d.hasStored[c.file.word] = true
+		}
+
+		s.checkLists(d, parts, lists)
+		if !d.isOffline {
+			s.checkNothingForbiddenIsStored(d, parts)
+			s.checkFollowedFilesAreStored(d, parts)
+		}
+	}
+}
+
+// checkLists checks a tablet's entries in the secretary's lists of devices.
+func (s *simulation) checkLists(d *tablet, parts map[storedCopy][][]byte, lists map[*modelDocument][]protocol.Delivery) {
+	entriesFor := func(documents []*modelDocument) (entries []protocol.Delivery) {
+		for _, doc := range documents {
+			entries = append(entries, filter(lists[doc], func(e protocol.Delivery) bool { return e.Device.Name == d.String() })...)
+		}
+		return entries
+	}
+	isUnconfirmed := func(e protocol.Delivery) bool { return e.Unconfirmed }
+
+	if !d.isOffline && slices.ContainsFunc(entriesFor(s.documents), isUnconfirmed) {
+		s.t.Errorf("the connected %s stays unconfirmed", d)
+	}
+
+	for word := range d.hasStored {
+		if protectors := s.protectors(word); len(protectors) > 0 && len(entriesFor(protectors)) == 0 {
+			s.t.Errorf("the %s has stored %s, and is in no list of %s", d, word, protectors)
+		}
+	}
+
+	for c := range parts {
+		// The server cannot tell a watermarked copy that was stored earlier from one that was only shown online.
+		isKnownToServer := !c.isWatermarked || s.bestAccess(c.file) == withheld
+		protectors := s.protectors(c.file.word)
+		if len(protectors) > 0 && isKnownToServer && !slices.ContainsFunc(entriesFor(protectors), isUnconfirmed) {
+			s.t.Errorf("the %s still has %s, and no list shows that", d, c.file)
+		}
+	}
+}
+
+func (s *simulation) checkNothingForbiddenIsStored(d *tablet, parts map[storedCopy][][]byte) {
+	for c, all := range parts {
+		if !s.isAllowed(c) {
+			s.t.Errorf("the %s has %s (watermarked: %t), which is %s", d, c.file, c.isWatermarked, s.bestAccess(c.file))
+		}
+		if c.isWatermarked && slices.ContainsFunc(all, isCleanPage) {
+			s.t.Errorf("the %s has a page of %s without a watermark", d, c.file)
+		}
+		for _, data := range all {
+			s.searchForSecrets("a part on the "+d.String(), data)
+		}
+	}
+
+	area := d.Device.CurrentLogin().UserCache
+	for _, name := range area.RecordNames("") {
+		data, _ := area.LoadRecord(name)
+		s.searchForSecrets("the record "+name+" on the "+d.String(), data)
+	}
+}
+
+// checkFollowedFilesAreStored proves that the search of the storage can find files, and that they come back after a recall.
+func (s *simulation) checkFollowedFilesAreStored(d *tablet, parts map[storedCopy][][]byte) {
+	view := d.Device.SessionView()
+	for _, doc := range s.documents {
+		if _, isFollowed := view.Meetings[doc.place.Meeting]; !isFollowed || !s.isListed(doc) || !slices.Contains(meetingItems, doc.place) {
+			continue
+		}
+
+		f := doc.latest()
+		hasWord := func(data []byte) bool { return slices.Contains(plantedWordsIn(data), f.word) }
+		switch allowed := s.access(doc.place, f); {
+		case allowed == ordinary && !slices.ContainsFunc(parts[storedCopy{f, false}], hasWord),
+			allowed == watermarked && len(parts[storedCopy{f, true}]) == 0:
+			s.t.Errorf("the %s has not stored %s, which is %s", d, doc, allowed)
+		}
+	}
+}
+
+// checkReading reads a page as the reader does. A tablet without a connection may not know the file's state.
+func (s *simulation) checkReading(d *tablet, ref session.DocumentRef, allowed access) {
+	documents := d.Device.CurrentLogin().Session.Documents
+	page, pageErr := documents.PageImage(s.t.Context(), ref, 1, protocol.WidthLarge)
+	text, _ := documents.PageText(s.t.Context(), ref, 1) // a refusal leaves it empty
+	if d.isOffline {
+		return
+	}
+
+	hasText := plantedWord.MatchString(fmt.Sprint(text))
+	if (pageErr != nil) != (allowed == withheld) || isCleanPage(page) != (allowed == ordinary) || hasText != (allowed == ordinary) {
+		s.t.Errorf("the file is %s; error: %v, clean page: %t, text: %t", allowed, pageErr, isCleanPage(page), hasText)
+	}
+}
