@@ -58,8 +58,10 @@ func hasAlreadyRunInBrowserTab() bool {
 // startPage returns the object of start.js, which documents its functions.
 func startPage() js.Value { return js.Global().Get("phonghopStart") }
 
-// continueStartPage gives the device the identity and the sign-in of the start page.
+// continueStartPage gives the device the identity and the sign-in of the start page, and lets it delete that page's picture.
 func continueStartPage(o *device.Options) {
+	o.DeletePicture = browserTab{}.DeletePicture
+
 	identity := startPage().Get("device")
 	o.ID = identity.Get("id").String()
 	o.Key = identity.Get("key").String()

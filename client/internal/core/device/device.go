@@ -73,6 +73,8 @@ type Options struct {
 	WindowSize func() (width, height int)
 	// PDFEngine renders documents on the device; see session.Options. It may be nil.
 	PDFEngine pdfrender.Engine
+	// DeletePicture deletes the picture that MayStorePicture has allowed; see session.Options. It may be nil.
+	DeletePicture func()
 	// FindRooms starts room discovery. If nil, multicast DNS is used where the platform supports it.
 	FindRooms func(probe discovery.RoomProbeFunc) RoomFinder
 	// AllowMulticast is passed to multicast DNS discovery; see discovery.Options. It may be nil.

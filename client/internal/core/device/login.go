@@ -84,6 +84,7 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		OnChange:          func() { d.onSessionChange(login) },
 		OnCommandRefused:  d.onCommandRefused,
 		OnCommandDeferred: d.onCommandDeferred,
+		DeletePicture:     d.opt.DeletePicture,
 	})
 
 	d.view = login.Session.View()

@@ -42,6 +42,7 @@ type FileGate struct {
 	failures    *saveFailures
 	update      updateFunc
 	onChanged   func() // called with the session lock held, after a state has changed
+	onDeleting  func() // see Options.DeletePicture
 	wake        signal
 
 	mu       *sync.Mutex // the session lock
@@ -309,6 +310,10 @@ func (g *FileGate) save() {
 func (g *FileGate) deleteAndConfirm(ctx context.Context, copies []protocol.FileCopy) (errs error) {
 	if len(copies) == 0 {
 		return nil
+	}
+
+	if g.onDeleting != nil {
+		g.onDeleting()
 	}
 
 	var deleted []protocol.FileCopy

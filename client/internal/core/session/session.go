@@ -50,6 +50,9 @@ type Options struct {
 	// OnCommandDeferred is called with the server's error code when the server becomes temporarily unable to execute
 	// commands. The session resends the commands later.
 	OnCommandDeferred func(code string)
+	// DeletePicture deletes the picture of a page that the device may keep outside the cache, whichever client instance has stored
+	// it. It is called before a deletion of files is confirmed, from any goroutine and with no lock held. It may be nil.
+	DeletePicture func()
 }
 
 // Session is one user's connection to a room. It applies every change to the replica, queues the user's commands and

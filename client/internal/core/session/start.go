@@ -226,6 +226,7 @@ func (s *Session) createDocumentParts(w *wiring) {
 		failures:    w.failures,
 		update:      s.update,
 		onChanged:   s.applyFileStates,
+		onDeleting:  s.opt.DeletePicture,
 		wake:        newSignal(),
 		mu:          &s.mu,
 		ofServer:    map[DocumentRef]meeting.FileState{},
