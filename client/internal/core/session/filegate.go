@@ -43,6 +43,7 @@ type FileGate struct {
 	failures    *saveFailures
 	update      updateFunc
 	onChanged   func() // called with the session lock held, after a state has changed
+	onDeleting  func() // see Options.DeletePicture
 	wake        signal
 
 	mu       *sync.Mutex // the session lock
@@ -111,7 +112,7 @@ func (g *FileGate) derive() {
 		}
 	}
 
-	current := newFileStates(ofMeetings, g.ofServer)
+	current := newFileStates(ofMeetings, g.ofServer, g.replica.isSubscribed)
 	old := g.states.Load()
 	if old == nil {
 		g.states.Store(current)
@@ -342,6 +343,10 @@ func (g *FileGate) save() {
 func (g *FileGate) deleteAndConfirm(ctx context.Context, copies []protocol.FileCopy) (errs error) {
 	if len(copies) == 0 {
 		return nil
+	}
+
+	if g.onDeleting != nil {
+		g.onDeleting()
 	}
 
 	var deleted []protocol.FileCopy
