@@ -346,7 +346,7 @@ type step struct {
 var steps = []step{
 	{weight: 8, take: (*simulation).upload},
 	{weight: 10, take: (*simulation).copyDocument},
-	{weight: 4, take: (*simulation).turn},
+	{weight: 10, take: (*simulation).turn},
 	{weight: 10, take: (*simulation).restrict},
 	{weight: 6, take: (*simulation).lift},
 	{weight: 4, take: (*simulation).removeDocument},
