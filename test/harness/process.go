@@ -25,7 +25,7 @@ type Process struct {
 	Err     error         // exit error; read it only after Done
 
 	cmd    *exec.Cmd
-	killed bool // by Kill
+	killed bool // by Kill or Quit
 }
 
 // command returns a command for a project binary or an X11 tool.
@@ -137,6 +137,12 @@ func (p *Process) Stop() {
 	}
 	_ = p.cmd.Process.Kill()
 	<-p.Done
+}
+
+// Quit is like Stop in the middle of a test: WaitFor does not take a clean exit for a failure.
+func (p *Process) Quit() {
+	p.Stop()
+	p.killed = p.Err == nil
 }
 
 // LogTail returns the last 16 KiB of the process's output, indented.
