@@ -41,6 +41,27 @@ const (
 // StampPages is the number of pages in which a secrecy stamp is looked for: the first, and the next in case of a cover.
 const StampPages = 2
 
+// CopyKind says under which rules a device has received a file.
+type CopyKind string
+
+// Kinds of copies.
+const (
+	CopyClean       CopyKind = "" // any part of an ordinary file
+	CopyWatermarked CopyKind = "watermarked"
+	CopyOnlineOnly  CopyKind = "online_only" // watermarked pages that the device may show, but not store
+)
+
+// CopyKindUnder returns the kind of the copies that are sent under some rules.
+func CopyKindUnder(rules meeting.Handling) CopyKind {
+	switch {
+	case rules.NoOffline:
+		return CopyOnlineOnly
+	case rules.IsConfidential():
+		return CopyWatermarked
+	}
+	return CopyClean
+}
+
 // MaxFilesPerRequest limits each list of a FileStatesRequest and a RecallConfirmation, and FileStates.Delete.
 const MaxFilesPerRequest = 200
 
@@ -53,10 +74,10 @@ type (
 		Task    task.ID        `json:"task,omitempty"`
 	}
 
-	// FileCopy is what a device has received of a file in one place: watermarked pages, or else any part without a watermark.
+	// FileCopy is what a device has received of a file in one place.
 	FileCopy struct {
 		FileRef
-		Watermarked bool `json:"watermarked,omitempty"`
+		Kind CopyKind `json:"kind,omitempty"`
 	}
 
 	// FileStatesRequest is the body of POST /v1/file-states.

@@ -352,7 +352,8 @@ func TestRecallIsConfirmedPerDevice(t *testing.T) { // [A24] [A25]
 		for _, c := range d.fileStates(protocol.FileStatesRequest{}).Delete {
 			recalled = append(recalled, c.Hash)
 		}
-		marked := protocol.FileCopy{FileRef: protocol.FileRef{Meeting: testMeetingID, Item: "open", Hash: hash}, Watermarked: true}
+		ref := protocol.FileRef{Meeting: testMeetingID, Item: "open", Hash: hash}
+		marked := protocol.FileCopy{FileRef: ref, Kind: protocol.CopyWatermarked}
 		d.callJSON("POST", "/v1/recalls/confirmations", protocol.RecallConfirmation{Deleted: []protocol.FileCopy{marked}}, nil)
 		return recalled
 	}

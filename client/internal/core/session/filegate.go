@@ -256,7 +256,7 @@ func (g *FileGate) unreportedCopies() (copies []protocol.FileCopy) {
 		m, _ := g.replica.ConfirmedMeeting(id)
 		for _, ref := range filesOf(id, m, g.me) {
 			key := g.states.cacheKey(ref)
-			c := protocol.FileCopy{FileRef: protocol.FileRef(ref), Watermarked: key != ref.Hash}
+			c := protocol.FileCopy{FileRef: protocol.FileRef(ref), Kind: protocol.CopyKindUnder(g.states.of(ref).Handling)}
 			if isStored(key) && !g.reported[c] && len(copies) < protocol.MaxFilesPerRequest {
 				copies = append(copies, c)
 			}

@@ -329,10 +329,9 @@ func (s *simulation) checkLists(d *tablet, parts map[storedCopy][][]byte, lists 
 	}
 
 	for c := range parts {
-		// The server cannot tell a watermarked copy that was stored earlier from one that was only shown online.
-		isKnownToServer := !c.isWatermarked || s.bestAccess(c.file) == withheld
+		isForbidden := !s.isAllowed(c)
 		protectors := s.protectors(c.file.word)
-		if len(protectors) > 0 && isKnownToServer && !slices.ContainsFunc(entriesFor(protectors), isUnconfirmed) {
+		if len(protectors) > 0 && isForbidden && !slices.ContainsFunc(entriesFor(protectors), isUnconfirmed) {
 			s.t.Errorf("the %s still has %s, and no list shows that", d, c.file)
 		}
 	}

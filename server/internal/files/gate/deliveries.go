@@ -116,7 +116,7 @@ func (l *deliveryLog) convertEarlierDeliveries(ctx context.Context, kv kvstore.S
 
 	var converted []Delivery
 	for _, d := range earlier {
-		file := protocol.FileCopy{FileRef: d.FileRef, Watermarked: true}
+		file := protocol.FileCopy{FileRef: d.FileRef, Kind: protocol.CopyWatermarked}
 		converted = append(converted, Delivery{
 			DeliveryKey: DeliveryKey{FileCopy: file, Person: d.Person, Device: d.Device.ID},
 			Name:        d.Name,
@@ -147,7 +147,7 @@ func (l *deliveryLog) record(ctx context.Context, d Delivery, version string) er
 		return nil
 	}
 
-	if !d.Watermarked {
+	if d.Kind == protocol.CopyClean {
 		l.recordOrdinary(ctx, d)
 	} else if err := l.store.PutDeliveries(ctx, d); err != nil {
 		return fmt.Errorf("record the delivery of a confidential document: %w", err)

@@ -37,15 +37,15 @@ func TestFullDiskStopsOnlyConfidentialFiles(t *testing.T) { // [A25]
 		store := &failingStore{isFull: true}
 		l := &deliveryLog{store: store, log: slog.New(slog.DiscardHandler), unsaved: map[DeliveryKey]Delivery{}}
 		l.recent, _ = lru.New[recentDelivery, struct{}](10)
-		record := func(hash string, isWatermarked bool) error {
-			file := protocol.FileCopy{FileRef: protocol.FileRef{Hash: hash}, Watermarked: isWatermarked}
+		record := func(hash string, kind protocol.CopyKind) error {
+			file := protocol.FileCopy{FileRef: protocol.FileRef{Hash: hash}, Kind: kind}
 			return l.record(t.Context(), Delivery{DeliveryKey: DeliveryKey{FileCopy: file}}, "1")
 		}
 
-		if err := errors.Join(record("a", false), record("b", false)); err != nil || store.writes != 1 {
+		if err := errors.Join(record("a", protocol.CopyClean), record("b", protocol.CopyClean)); err != nil || store.writes != 1 {
 			t.Errorf("ordinary files: %v, after %d attempts to write", err, store.writes)
 		}
-		if record("c", true) == nil {
+		if record("c", protocol.CopyWatermarked) == nil {
 			t.Error("a confidential file is sent without a record")
 		}
 		if listed, _ := l.of(t.Context(), "a"); len(listed) != 1 {
@@ -54,7 +54,8 @@ func TestFullDiskStopsOnlyConfidentialFiles(t *testing.T) { // [A25]
 
 		store.isFull = false
 		time.Sleep(ordinaryRetryDelay)
-		if err := errors.Join(record("d", false), record("d", false)); err != nil || len(store.saved) != 3 || len(l.unsaved) > 0 {
+		err := errors.Join(record("d", protocol.CopyClean), record("d", protocol.CopyClean))
+		if err != nil || len(store.saved) != 3 || len(l.unsaved) > 0 {
 			t.Errorf("%v; saved %v, unsaved %v", err, store.saved, l.unsaved)
 		}
 	})

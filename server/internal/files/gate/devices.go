@@ -11,11 +11,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// mustDelete reports whether a device has a copy that the gate would no longer send. A watermarked copy of a file that is ordinary
-// again must go too, so that a later recall finds no copy that the device has forgotten.
+// mustDelete reports whether a device has a copy that the gate would no longer send. A copy from stricter rules must go too,
+// so that a later recall finds no copy that the device has forgotten.
 func (g *Gate) mustDelete(d Delivery) bool {
 	state := g.records.State(d.FileRef)
-	return d.Deleted.IsZero() && (state.Withheld != "" || state.Handling.IsConfidential() != d.Watermarked)
+	return d.Deleted.IsZero() && (state.Withheld != "" || protocol.CopyKindUnder(state.Handling) != d.Kind)
 }
 
 // FileStates tells a device the states of the files that it has received or may read, and which copies it must delete. It records
@@ -70,6 +70,8 @@ func (g *Gate) recordStored(ctx context.Context, to Recipient, stored []protocol
 		switch {
 		case err != nil:
 			return nil, err
+		case c.Kind != protocol.CopyClean && c.Kind != protocol.CopyWatermarked:
+			return nil, refuse(meeting.Invalid, "kind")
 		case mayRead:
 			deliveries = append(deliveries, newDelivery(to, c, g.now()))
 		default:

@@ -141,7 +141,7 @@ func (g *Gate) OpenListed(ctx context.Context, r Request) (File, error) {
 		return f, nil
 	}
 
-	delivery := newDelivery(r.To, protocol.FileCopy{FileRef: r.FileRef, Watermarked: rules.IsConfidential()}, g.now())
+	delivery := newDelivery(r.To, protocol.FileCopy{FileRef: r.FileRef, Kind: protocol.CopyKindUnder(rules)}, g.now())
 	delivery.Downloaded = r.IsSaved
 	if err := g.deliveries.record(ctx, delivery, version); err != nil {
 		return File{}, err

@@ -82,7 +82,7 @@ var importTables = []tableImport{
 	{
 		source: "delivery",
 		columns: []string{
-			"hash", "person", "device", "meeting", "item", "task", "watermarked", "name", "device_name", "at", "downloaded", "deleted_at",
+			"hash", "person", "device", "meeting", "item", "task", "kind", "name", "device_name", "at", "downloaded", "deleted_at",
 		},
 	},
 	{source: "previous_epoch_position", columns: []string{"person", "stream", "seq"}},

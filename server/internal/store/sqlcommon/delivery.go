@@ -26,24 +26,22 @@ func (s *Deliveries) PutDeliveries(ctx context.Context, deliveries ...gate.Deliv
 			deletedAt = d.Deleted.UnixMilli()
 		}
 
+		downloaded := int64(0)
+		if d.Downloaded {
+			downloaded = 1
+		}
+
 		statements = append(statements, statement(`
-			INSERT INTO delivery (hash, person, device, meeting, item, task, watermarked, name, device_name, at, downloaded, deleted_at)
+			INSERT INTO delivery (hash, person, device, meeting, item, task, kind, name, device_name, at, downloaded, deleted_at)
 			VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
-			ON CONFLICT (hash, person, device, meeting, item, task, watermarked) DO UPDATE
+			ON CONFLICT (hash, person, device, meeting, item, task, kind) DO UPDATE
 			SET deleted_at = excluded.deleted_at, downloaded = delivery.downloaded | excluded.downloaded
 			WHERE delivery.deleted_at <> excluded.deleted_at OR delivery.downloaded < excluded.downloaded`,
-			d.Hash, d.Person, s.db.SanitizeText(d.Device), d.Meeting, string(d.Item), string(d.Task), flag(d.Watermarked),
-			s.db.SanitizeText(d.Name), s.db.SanitizeText(d.DeviceName), d.At.UnixMilli(), flag(d.Downloaded), deletedAt))
+			d.Hash, d.Person, s.db.SanitizeText(d.Device), d.Meeting, string(d.Item), string(d.Task), string(d.Kind),
+			s.db.SanitizeText(d.Name), s.db.SanitizeText(d.DeviceName), d.At.UnixMilli(), downloaded, deletedAt))
 	}
 
 	return wrapError("record deliveries", s.db.Update(ctx, func(tx Tx) error { return tx.ExecBatch(statements) }))
-}
-
-func flag(isSet bool) int64 {
-	if isSet {
-		return 1
-	}
-	return 0
 }
 
 // DeliveriesOf implements gate.DeliveryStore.
@@ -59,22 +57,21 @@ func (s *Deliveries) UndeletedDeliveries(ctx context.Context, person, device str
 func (s *Deliveries) list(ctx context.Context, condition string, args ...any) ([]gate.Delivery, error) {
 	type row struct {
 		gate.Delivery
-		watermarked, downloaded, deletedAt int64
+		downloaded, deletedAt int64
 	}
 
 	query := s.db.Query(ctx, `
-		SELECT hash, person, device, meeting, item, task, watermarked, name, device_name, at, downloaded, deleted_at
-		FROM delivery WHERE `+condition+` ORDER BY at, hash, person, device, meeting, item, task, watermarked`, args...)
+		SELECT hash, person, device, meeting, item, task, kind, name, device_name, at, downloaded, deleted_at
+		FROM delivery WHERE `+condition+` ORDER BY at, hash, person, device, meeting, item, task, kind`, args...)
 	rows, err := Collect(query, func(r *row) []any {
 		return []any{
-			&r.Hash, &r.Person, &r.Device, &r.Meeting, (*string)(&r.Item), (*string)(&r.Task), &r.watermarked,
+			&r.Hash, &r.Person, &r.Device, &r.Meeting, (*string)(&r.Item), (*string)(&r.Task), (*string)(&r.Kind),
 			&r.Name, &r.DeviceName, (*UnixMillisTime)(&r.At), &r.downloaded, &r.deletedAt,
 		}
 	})
 
 	out := make([]gate.Delivery, len(rows))
 	for i, r := range rows {
-		r.Watermarked = r.watermarked != 0
 		r.Downloaded = r.downloaded != 0
 		if r.deletedAt != 0 {
 			r.Deleted = time.UnixMilli(r.deletedAt).UTC()

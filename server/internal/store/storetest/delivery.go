@@ -35,7 +35,7 @@ func RunDeliveryStoreTests(t *testing.T, setup func(t *testing.T) (open func() g
 		Device:   "d",
 	}}
 	marked := clean
-	marked.Watermarked = true
+	marked.Kind = protocol.CopyWatermarked
 	inTask := clean
 	inTask.FileRef = protocol.FileRef{Task: "t", Hash: "b"}
 	inTask.Device = "other"
