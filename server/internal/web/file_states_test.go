@@ -2,8 +2,10 @@ package web_test
 
 import (
 	"bytes"
+	"errors"
 	"testing"
 
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -178,5 +180,33 @@ func TestDeliveriesIncludeEveryFormAndOnlyProtectedFiles(t *testing.T) { // [A25
 	}
 	if len(got.Devices) != 3 || !got.IncompleteBefore.IsZero() {
 		t.Errorf("want a complete list of three: %+v", got)
+	}
+}
+
+func TestDeliveriesOfTheFirstReleaseAreKept(t *testing.T) { // [A25]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	hash := secretary.attachMarked(meeting.Handling{Recall: meeting.RecallNow})
+	stored := `{"meeting":"m1","item":"open","hash":"` + hash + `","person":"p-an","name":"Trần Thị An",` +
+		`"device":{"id":"d-7f3a","name":"iPad"},"at":"2026-11-24T01:10:00Z","downloaded":true}`
+	kv := r.Services().KV
+	err := errors.Join(
+		kv.Put(t.Context(), kvstore.File{Name: "delivery/0a", At: r.Now(), Data: []byte(stored)}),
+		kv.Delete(t.Context(), "deliveries-since"),
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for range 2 {
+		r.Stop()
+		r.Start()
+		got := secretary.deliveries("open", "d3")
+		if d := got.Devices; len(d) != 1 || d[0].Device.Name != "iPad" || !d[0].Unconfirmed || !d[0].Downloaded {
+			t.Errorf("devices: %+v", d)
+		}
+		if got.IncompleteBefore.IsZero() {
+			t.Error("the list does not say that it may be incomplete")
+		}
 	}
 }
