@@ -180,3 +180,16 @@ func TestDeliveriesIncludeEveryFormAndOnlyProtectedFiles(t *testing.T) { // [A25
 		t.Errorf("want a complete list of three: %+v", got)
 	}
 }
+
+func TestLiftingLeavesTheRulesOfANewDocumentWithTheSameID(t *testing.T) { // [A24]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	rules := meeting.Handling{NoDownload: true}
+	secretary.attachMarked(rules)
+	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
+	other := secretary.upload("b.pdf", servertest.PDF("Khác", 1)).Hash
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d3", Hash: other, Name: "b.pdf", Handling: rules})
+
+	secretary.expectError("DELETE", "/v1/meetings/"+testMeetingID+"/items/open/recalls/d3", nil, 422, string(meeting.InUse))
+	newSignedInDevice(t, r, servertest.Delegate).expectStatus("GET", filePath(testMeetingID, "open", other), nil, 403)
+}

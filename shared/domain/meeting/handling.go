@@ -276,6 +276,13 @@ func (d *decision) liftRecall(c LiftRecall) error {
 		return newRefusal(NotFound, "document")
 	}
 
+	// The event would end the rules of a document on the agenda that has taken the ID.
+	for f := range d.state.ConfidentialFiles(c.Item) {
+		if f.Document == c.Document && !f.IsRemoved {
+			return newRefusal(InUse, "document")
+		}
+	}
+
 	d.emit(c.Item, DocumentHandlingSet{Document: c.Document})
 	return nil
 }
