@@ -193,3 +193,31 @@ func TestLiftingLeavesTheRulesOfANewDocumentWithTheSameID(t *testing.T) { // [A2
 	secretary.expectError("DELETE", "/v1/meetings/"+testMeetingID+"/items/open/recalls/d3", nil, 422, string(meeting.InUse))
 	newSignedInDevice(t, r, servertest.Delegate).expectStatus("GET", filePath(testMeetingID, "open", other), nil, 403)
 }
+
+func TestDeliveriesOfAnErasedFileIncludeItsOtherPlaces(t *testing.T) { // [A25]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	hash := secretary.attachMarked(meeting.Handling{})
+	member := newSignedInDevice(t, r, servertest.Delegate)
+	member.expectStatus("GET", pathOf(member.putOnOwnShelf(hash)), nil, 200)
+
+	secretary.erase(hash, 2)
+	if d := secretary.deliveries("open", "d3").Devices; len(d) != 1 || !d[0].Unconfirmed || !d[0].Downloaded {
+		t.Errorf("want the device that saved the copy from the shelf: %+v", d)
+	}
+}
+
+func TestDeliveriesIncludeCleanCopiesFromAPlaceThatGotRulesLater(t *testing.T) { // [A25]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	hash := secretary.attachMarked(meeting.Handling{})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "copy", Hash: hash, Name: "a.pdf"})
+	newSignedInDevice(t, r, servertest.Delegate).expectStatus("GET", filePath(testMeetingID, "open", hash), nil, 200)
+
+	recall := meeting.Handling{Recall: meeting.RecallNow}
+	secretary.runCommand(testMeetingID, meeting.SetDocumentHandling{Item: "closed", Document: "copy", Handling: recall})
+	secretary.runCommand(testMeetingID, setRules(meeting.Handling{Watermark: true}))
+	if d := secretary.deliveries("closed", "copy").Devices; len(d) != 1 || !d[0].Unconfirmed {
+		t.Errorf("want the device that still has a clean copy: %+v", d)
+	}
+}

@@ -99,8 +99,8 @@ func (g *Gate) ConfirmDeletion(ctx context.Context, to Recipient, deleted []prot
 }
 
 // Deliveries lists the devices that received a confidential or erased document, which may have been removed. It includes the copies
-// of its files in all places that have no rules of their own. The person must be a secretary or chair who sees the item. A refusal is
-// a *meeting.Refusal. See [A25].
+// of its files in other places, except the watermarked ones that those places still have rules for. The person must be a secretary or
+// chair who sees the item. A refusal is a *meeting.Refusal. See [A25].
 func (g *Gate) Deliveries(
 	ctx context.Context,
 	person meeting.PersonID,
@@ -190,8 +190,9 @@ func (g *Gate) deliveriesOfCopies(ctx context.Context, own protocol.FileRef) (ou
 		}
 
 		for _, d := range all {
-			isUnprotectedCopy := state.Handling.IsConfidential() && !g.records.State(d.FileRef).Handling.IsConfidential()
-			if d.FileRef == own || isUnprotectedCopy {
+			isUnprotected := !d.Watermarked || !g.records.State(d.FileRef).Handling.IsConfidential()
+			isErasedCopy := state.IsErased() && d.Hash == own.Hash
+			if d.FileRef == own || isErasedCopy || (state.Handling.IsConfidential() && isUnprotected) {
 				out = append(out, d)
 			}
 		}
