@@ -221,3 +221,29 @@ func TestDeliveriesIncludeCleanCopiesFromAPlaceThatGotRulesLater(t *testing.T) {
 		t.Errorf("want the device that still has a clean copy: %+v", d)
 	}
 }
+
+func TestErasedDocumentIsListedWhileItsRulesBlockAKeptCopy(t *testing.T) { // [A24] [H60a]
+	r := servertest.New(t)
+	secretary, upload, _ := prepareMeeting(t, r)
+	turned := secretary.addVersion("d1", secretary.turn("open", upload))
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+	secretary.runCommand(testMeetingID, voteAboutFirstDocument())
+	chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: "v"})
+
+	rules := meeting.Handling{Watermark: true}
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "x", Hash: upload, Name: "a.pdf", Handling: rules})
+	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "closed", Document: "x"})
+	secretary.erase(upload, 2)
+	chair.expectError("GET", filePath(testMeetingID, "open", turned), nil, 403, string(meeting.ConfidentialElsewhere))
+
+	var recalls protocol.Recalls
+	secretary.callJSON("GET", "/v1/recalls", nil, &recalls)
+	if len(recalls.Documents) != 1 {
+		t.Fatalf("nothing offers to lift the rules: %+v", recalls)
+	}
+
+	secretary.callJSON("DELETE", "/v1/meetings/"+testMeetingID+"/items/closed/recalls/x", nil, nil)
+	chair.expectStatus("GET", filePath(testMeetingID, "open", turned), nil, 200)
+}

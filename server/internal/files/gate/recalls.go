@@ -10,7 +10,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Recalls lists the removed confidential documents that a person manages, unless all their files were erased. See [A24].
+// Recalls lists the removed confidential documents that a person manages, unless all files that their rules protect were erased.
+// See [A24].
 func (g *Gate) Recalls(ctx context.Context, person meeting.PersonID) (protocol.Recalls, error) {
 	out := protocol.Recalls{Documents: []protocol.Recall{}}
 
@@ -48,8 +49,7 @@ func (g *Gate) Recalls(ctx context.Context, person meeting.PersonID) (protocol.R
 // recallsOfItem returns entries without a Name.
 func (g *Gate) recallsOfItem(s meeting.State, person meeting.PersonID, meetingID string, item meeting.ItemID) (out []protocol.Recall) {
 	for f := range s.ConfidentialFiles(item) {
-		isErased := g.records.State(protocol.FileRef{Hash: f.Hash}).IsErased()
-		if !f.IsRemoved || isErased || !s.ManagesConfidentialFile(person, item, f) {
+		if !f.IsRemoved || g.isAllErased(f.Hash) || !s.ManagesConfidentialFile(person, item, f) {
 			continue
 		}
 
@@ -63,4 +63,11 @@ func (g *Gate) recallsOfItem(s meeting.State, person meeting.PersonID, meetingID
 	}
 
 	return out
+}
+
+// isAllErased reports whether a file and all that share its rules were erased.
+func (g *Gate) isAllErased(hash string) bool {
+	return !slices.ContainsFunc(g.records.LinkedFiles(hash), func(linked string) bool {
+		return !g.records.State(protocol.FileRef{Hash: linked}).IsErased()
+	})
 }
