@@ -55,7 +55,7 @@ type FileGate struct {
 	listVersion   string // as last seen in the meeting list
 	isOutdated    bool   // the server is to be asked about everything again
 	reportedEpoch string
-	reported      map[protocol.FileCopy]bool // in the report that is under way
+	reported      map[protocol.FileCopy]bool // in the report that is under way, or watermarked and reported since
 	isUnsaved     bool
 }
 
@@ -129,6 +129,7 @@ func (g *FileGate) derive() {
 		g.downloads.forgetFile(hash)
 		g.pdfs.forgetFailure(hash)
 	}
+	maps.DeleteFunc(g.reported, func(c protocol.FileCopy, _ bool) bool { return slices.Contains(hashes, c.Hash) })
 	g.pdfs.closeAll()
 	g.onChanged()
 }
@@ -207,8 +208,11 @@ func (g *FileGate) nextRequest() (r protocol.FileStatesRequest, ok bool) {
 		if r.Stored = g.unreportedCopies(); len(r.Stored) == 0 {
 			g.reportedEpoch = list.Epoch
 			g.isUnsaved = true
-			clear(g.reported)
+			maps.DeleteFunc(g.reported, func(c protocol.FileCopy, _ bool) bool { return !c.Watermarked })
 		}
+	}
+	if len(r.Stored) == 0 && g.conn.currentState() == ConnLive {
+		r.Stored = g.unreportedWatermarkedCopies()
 	}
 
 	return r, r.Version == "" || len(r.Files) > 0 || len(r.Stored) > 0
@@ -260,6 +264,18 @@ func (g *FileGate) unreportedCopies() (copies []protocol.FileCopy) {
 			if isStored(key) && !g.reported[c] && len(copies) < protocol.MaxFilesPerRequest {
 				copies = append(copies, c)
 			}
+		}
+	}
+	return copies
+}
+
+// unreportedWatermarkedCopies lists further places in which a stored watermarked copy can be read. All places of a file share that
+// copy, but each has its own recall, and the server knows only the one that it was fetched from. The caller holds the session lock.
+func (g *FileGate) unreportedWatermarkedCopies() (copies []protocol.FileCopy) {
+	for ref := range g.states.Load().byRef {
+		c := protocol.FileCopy{FileRef: protocol.FileRef(ref), Watermarked: true}
+		if !g.reported[c] && len(copies) < protocol.MaxFilesPerRequest && g.parts.hasPart(documentInfoPart(ref)) {
+			copies = append(copies, c)
 		}
 	}
 	return copies

@@ -152,6 +152,39 @@ func TestNewRulesReachAMeetingThatTheDeviceDoesNotFollow(t *testing.T) { // [A25
 	}
 }
 
+// The device has fetched the watermarked pages from one meeting, and shows them in both.
+func TestRecallReachesAWatermarkedCopyThatTwoMeetingsShare(t *testing.T) { // [A25]
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	setRules := func(m testMeeting, rules meeting.Handling) {
+		secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetDocumentHandling{Item: m.item, Document: m.doc, Handling: rules}))
+		secretary.waitFor("the rules", func() bool { return secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
+	}
+	first := openTestMeeting(secretary, 2)
+	second := openTestMeeting(secretary, 2)
+	for _, m := range []testMeeting{first, second} {
+		setRules(m, meeting.Handling{Watermark: true})
+		closeMeeting(secretary, m)
+	}
+
+	dir := t.TempDir()
+	d := fetchDocument(t, r, dir, servertest.Delegate, first)
+	d.Device.OpenMeeting(second.id)
+	d.waitFor("the second meeting", func() bool { return d.Agenda.Meeting(second.id).Status.CachedDocuments == 1 })
+	d.Device.Close()
+
+	d = startDevice(t, dir)
+	setRules(second, meeting.Handling{Recall: meeting.RecallNow})
+	secretary.waitForConfirmation(second, servertest.Delegate)
+	d = restartOffline(t, d, r, dir)
+	d.Device.OpenMeeting(second.id)
+	d.waitFor("the recall", func() bool {
+		items := d.Agenda.Meeting(second.id).Items
+		return len(items) > 0 && items[0].Documents[0].File.Withheld == meeting.Recalled
+	})
+}
+
 // fetchDocument lets a device download a meeting's document in the background.
 func fetchDocument(t *testing.T, r *servertest.Room, dir string, person meeting.PersonID, m testMeeting) *testDevice {
 	t.Helper()
