@@ -210,3 +210,70 @@ func TestDeliveriesOfTheFirstReleaseAreKept(t *testing.T) { // [A25]
 		}
 	}
 }
+
+func TestLiftingLeavesTheRulesOfANewDocumentWithTheSameID(t *testing.T) { // [A24]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	rules := meeting.Handling{NoDownload: true}
+	secretary.attachMarked(rules)
+	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
+	other := secretary.upload("b.pdf", servertest.PDF("Khác", 1)).Hash
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d3", Hash: other, Name: "b.pdf", Handling: rules})
+
+	secretary.expectError("DELETE", "/v1/meetings/"+testMeetingID+"/items/open/recalls/d3", nil, 422, string(meeting.InUse))
+	newSignedInDevice(t, r, servertest.Delegate).expectStatus("GET", filePath(testMeetingID, "open", other), nil, 403)
+}
+
+func TestDeliveriesOfAnErasedFileIncludeItsOtherPlaces(t *testing.T) { // [A25]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	hash := secretary.attachMarked(meeting.Handling{})
+	member := newSignedInDevice(t, r, servertest.Delegate)
+	member.expectStatus("GET", pathOf(member.putOnOwnShelf(hash)), nil, 200)
+
+	secretary.erase(hash, 2)
+	if d := secretary.deliveries("open", "d3").Devices; len(d) != 1 || !d[0].Unconfirmed || !d[0].Downloaded {
+		t.Errorf("want the device that saved the copy from the shelf: %+v", d)
+	}
+}
+
+func TestDeliveriesIncludeCleanCopiesFromAPlaceThatGotRulesLater(t *testing.T) { // [A25]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	hash := secretary.attachMarked(meeting.Handling{})
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "copy", Hash: hash, Name: "a.pdf"})
+	newSignedInDevice(t, r, servertest.Delegate).expectStatus("GET", filePath(testMeetingID, "open", hash), nil, 200)
+
+	recall := meeting.Handling{Recall: meeting.RecallNow}
+	secretary.runCommand(testMeetingID, meeting.SetDocumentHandling{Item: "closed", Document: "copy", Handling: recall})
+	secretary.runCommand(testMeetingID, setRules(meeting.Handling{Watermark: true}))
+	if d := secretary.deliveries("closed", "copy").Devices; len(d) != 1 || !d[0].Unconfirmed {
+		t.Errorf("want the device that still has a clean copy: %+v", d)
+	}
+}
+
+func TestErasedDocumentIsListedWhileItsRulesBlockAKeptCopy(t *testing.T) { // [A24] [H60a]
+	r := servertest.New(t)
+	secretary, upload, _ := prepareMeeting(t, r)
+	turned := secretary.addVersion("d1", secretary.turn("open", upload))
+	chair := newSignedInDevice(t, r, servertest.Chair)
+	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+	secretary.runCommand(testMeetingID, voteAboutFirstDocument())
+	chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: "v"})
+
+	rules := meeting.Handling{Watermark: true}
+	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "closed", Document: "x", Hash: upload, Name: "a.pdf", Handling: rules})
+	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "closed", Document: "x"})
+	secretary.erase(upload, 2)
+	chair.expectError("GET", filePath(testMeetingID, "open", turned), nil, 403, string(meeting.ConfidentialElsewhere))
+
+	var recalls protocol.Recalls
+	secretary.callJSON("GET", "/v1/recalls", nil, &recalls)
+	if len(recalls.Documents) != 1 {
+		t.Fatalf("nothing offers to lift the rules: %+v", recalls)
+	}
+
+	secretary.callJSON("DELETE", "/v1/meetings/"+testMeetingID+"/items/closed/recalls/x", nil, nil)
+	chair.expectStatus("GET", filePath(testMeetingID, "open", turned), nil, 200)
+}
