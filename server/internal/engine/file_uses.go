@@ -151,7 +151,8 @@ func (u *FileUsage) IsMentioned(ctx context.Context, text string) (bool, error) 
 }
 
 // ManagesFileUse reports whether a person is a secretary of the meeting of a use, or edits its shelf, and sees its item, or is
-// involved in its task. Of a removed item, only the person who added the file counts. title is that of the meeting.
+// involved in its task. Of a removed item, only the person who added the file counts. An official document that is in no item counts
+// for every secretary of the meeting. title is that of the meeting.
 func (u *FileUsage) ManagesFileUse(ctx context.Context, person roster.Person, use FileUse) (title string, ok bool, err error) {
 	id := use.Stream.Meeting
 	if use.IsTask || id == "" {
@@ -165,10 +166,11 @@ func (u *FileUsage) ManagesFileUse(ctx context.Context, person roster.Person, us
 	item := use.Stream.Item
 	_, itemExists := s.Items[item]
 	addedToRemovedItem := !itemExists && use.By == string(person.ID)
+	isOfWholeMeeting := use.OfficialTitle != "" && use.Stream.Kind == meeting.StreamMeeting
 	editsShelf := (id == meeting.SharedShelfID && person.IsSecretary()) || id == meeting.PrivateShelfID(person.ID)
 	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || editsShelf
 
-	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || addedToRemovedItem), err
+	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || addedToRemovedItem || isOfWholeMeeting), err
 }
 
 // IsProtected reports whether a file with these uses must be kept: it has a secrecy grade, belongs to an approved official

@@ -10,6 +10,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -63,4 +64,17 @@ func TestErasedSubmissionIsNotApprovedAndIsSubmittedAgain(t *testing.T) { // [H6
 		t.Fatalf("the second submission has the erased file, or the chair is not asked: %+v", again)
 	}
 	f.step(f.chair, minutesRef, "/approve", protocol.OfficialFile{Version: 1, Hash: again.File.Hash})
+}
+
+func TestAnotherSecretaryErasesASubmittedText(t *testing.T) { // [H60]
+	f, v := submitOwnText(t)
+	other := addPersonWithRole(t, f.room, roster.Secretary)
+	if found := other.erasableFiles("quyet"); len(found) > 0 {
+		t.Errorf("a room secretary outside the meeting is offered %+v", found)
+	}
+
+	other.runCommand(f.meetingID, meeting.TakeOver{})
+	other.wantOffer("quyet", v.Source.Hash, 1, "[{Nghị quyết fair_copy false}]")
+	other.erase(v.Source.Hash, 1)
+	wantErased(t, f.room, v.Source.Hash, v.File.Hash)
 }
