@@ -106,8 +106,13 @@ func addedFile(cmd meeting.Command) (hash string, ok bool) {
 
 // mayCopyFrom reports whether a person who may read a file in a meeting may also add it to another one. Only the
 // meeting's secretaries may do so with a confidential file, because a copy has its own audience and recall.
+// The same holds for a file that is held after a restore, whose rules are not in force yet.
 func (a *FileAccess) mayCopyFrom(person, id, hash string) bool {
+	if !a.records.IsConfidential(hash) {
+		return true
+	}
+
 	uses := a.records.ConfidentialUses(hash)
-	return len(uses) == 0 || (slices.ContainsFunc(uses, func(f ConfidentialFile) bool { return f.Meeting == id }) &&
-		a.catalog.isSecretaryOf(person, id))
+	hasRulesThere := slices.ContainsFunc(uses, func(f ConfidentialFile) bool { return f.Meeting == id })
+	return (hasRulesThere || len(uses) == 0) && a.catalog.isSecretaryOf(person, id)
 }

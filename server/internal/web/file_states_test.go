@@ -277,3 +277,21 @@ func TestErasedDocumentIsListedWhileItsRulesBlockAKeptCopy(t *testing.T) { // [A
 	secretary.callJSON("DELETE", "/v1/meetings/"+testMeetingID+"/items/closed/recalls/x", nil, nil)
 	chair.expectStatus("GET", filePath(testMeetingID, "open", turned), nil, 200)
 }
+
+// With a copy in their own meeting, a member could give the file rules there, and read it after the recall is applied again.
+func TestMemberCannotCopyAFileThatIsHeldAfterARestore(t *testing.T) { // [E18] [A23]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	hash := secretary.attachMarked(meeting.Handling{})
+	secretary.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
+	secretary.runCommand("m2", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
+	participant := meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}}
+	secretary.runCommand("m2", meeting.SetParticipant{Participant: participant})
+
+	backup := r.Backup()
+	secretary.runCommand(testMeetingID, setRules(meeting.Handling{Recall: meeting.RecallNow}))
+	r.RestoreBackupWithOldData(backup)
+
+	attach := meeting.AttachDocument{Item: "i", Document: "d", Hash: hash, Name: "a.pdf", Handling: meeting.Handling{Watermark: true}}
+	newSignedInDevice(t, r, servertest.Delegate).expectRefusal("m2", attach, 404, string(meeting.NotFound))
+}
