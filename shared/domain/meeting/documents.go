@@ -32,20 +32,15 @@ type Document struct {
 }
 
 // AttachCopy returns the command that attaches the document's latest version to an item of a later meeting, under the same
-// handling rules. A recalled document is recalled again after that meeting.
+// handling rules. The copy of a document that a secretary has recalled is therefore recalled too.
 func (d Document) AttachCopy(item ItemID, id DocumentID) AttachDocument {
-	handling := d.Handling
-	if handling.Recall == RecallNow {
-		handling.Recall = RecallAfterMeeting
-	}
-
 	last := d.LatestVersion()
 	return AttachDocument{
 		Item:     item,
 		Document: id,
 		Title:    d.Title,
 		Type:     d.Kind,
-		Handling: handling,
+		Handling: d.Handling,
 		Hash:     last.Hash,
 		Name:     last.Name,
 		Pages:    last.Pages,

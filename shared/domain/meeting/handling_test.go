@@ -211,3 +211,18 @@ func TestReapplyingRulesNeverWeakensThem(t *testing.T) { // [E18]
 	})
 	expectRules(meeting.Handling{Watermark: true}, meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallNow})
 }
+
+func TestCopyOfARecalledDocumentStaysRecalled(t *testing.T) { // [A24]
+	for recall, want := range map[meeting.RecallTime]meeting.Code{meeting.RecallNow: meeting.Recalled, meeting.RecallAfterMeeting: ""} {
+		source := newOpenMeeting(t)
+		source.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "annex", Handling: meeting.Handling{Recall: recall}})
+		doc, _ := source.state.Contents["alpha"].Document("annex")
+
+		later := newOpenMeeting(t)
+		later.mustDo(t, secretary, meeting.AddItem{ID: "copied", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
+		later.mustDo(t, secretary, doc.AttachCopy("copied", "copy"))
+		if got := later.state.FileState("copied", doc.LatestVersion().Hash); got.Withheld != want || !got.Handling.IsConfidential() {
+			t.Errorf("recall %q: the copy has %+v", recall, got)
+		}
+	}
+}
