@@ -58,7 +58,9 @@ func ConfidentialLabel(d agenda.DocumentRow) string {
 	switch {
 	case d.File.Withheld == meeting.Recalled:
 		return i18n.T("handling.recalled")
-	case d.File.Withheld == meeting.ConfidentialElsewhere, d.File.Withheld == meeting.HeldAfterRestore:
+	case d.File.Withheld == meeting.HeldAfterRestore:
+		return i18n.T("handling.held")
+	case d.File.Withheld == meeting.ConfidentialElsewhere:
 		return i18n.T("reader.withheld")
 	case d.File.Handling.Grade != "":
 		return i18n.T("handling.label_secret")
