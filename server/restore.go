@@ -82,7 +82,7 @@ var vietnameseRestoreErrors = []struct {
 		err:  backup.ErrSeveralServers,
 		text: "Thư mục này có bản sao lưu của nhiều máy chủ, hoặc của trước và sau một lần khôi phục. Hãy chọn một trong các thư mục dưới đây (giờ ghi theo UTC).",
 	},
-	{restoredfiles.ErrOtherRoom, "Thư mục ở --old-data là dữ liệu của một phòng họp khác. Chưa ghi gì."},
+	{restoredfiles.ErrOtherRoom, "Thư mục ở --old-data là dữ liệu của một phòng họp khác. Chưa ghi gì. Nếu thư mục cũ đã mất, hãy bỏ --old-data."},
 	{errOldDataIsTarget, "--old-data phải là thư mục dữ liệu cũ, khác với thư mục ở --data."},
 	{sqlite.ErrLocked, "Máy chủ đang dùng thư mục dữ liệu này. Hãy dừng máy chủ trước."},
 	{fs.ErrNotExist, "Không tìm thấy tệp hoặc thư mục. Hãy kiểm tra đường dẫn và ổ đĩa."},

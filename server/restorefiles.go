@@ -56,7 +56,10 @@ func (c restoreCommand) readOldData(ctx context.Context, later *restoredfiles.La
 	}
 
 	err := later.Read(ctx, c.OldDataDir)
-	if errors.Is(err, restoredfiles.ErrOtherRoom) || errors.Is(err, os.ErrPermission) {
+	switch {
+	case errors.Is(err, restoredfiles.ErrOtherRoom):
+		return fmt.Errorf("%s: %w; if the old folder is lost, leave out --old-data", c.OldDataDir, err)
+	case errors.Is(err, os.ErrPermission):
 		return fmt.Errorf("%s: %w", c.OldDataDir, err)
 	}
 

@@ -23,7 +23,7 @@ var SystemdCommands = Commands{
 		// The options keep the folder of an earlier restore under another name. Plain mv would move the data into it.
 		"sudo mv -T --backup=numbered " + serviceDataDir + " " + renamedDataDir,
 	},
-	Restore:        "sudo phonghop-server restore --data " + serviceDataDir + " BACKUPS",
+	Restore:        "sudo phonghop-server restore --data " + serviceDataDir + " --old-data " + renamedDataDir + " BACKUPS",
 	Start:          []string{"sudo systemctl start phonghop"},
 	DefaultBackups: renamedDataDir + "/backups",
 }
@@ -34,5 +34,5 @@ func CommandsFor(dataDir string) Commands {
 	if err == nil && dataDir == serviceDataDir {
 		return SystemdCommands
 	}
-	return Commands{Restore: "phonghop-server restore --data DATA BACKUPS"}
+	return Commands{Restore: "phonghop-server restore --data DATA --old-data OLD BACKUPS"}
 }

@@ -49,8 +49,8 @@ var (
 func (s *Sheet) steps() []step {
 	commands := s.Commands
 	backups := bilingualText{
-		Vi: "DATA: thư mục dữ liệu; BACKUPS: thư mục sao lưu",
-		En: "DATA: the data folder; BACKUPS: the backup folder",
+		Vi: "DATA: thư mục dữ liệu; OLD: thư mục đã đổi tên; BACKUPS: thư mục sao lưu",
+		En: "DATA: the data folder; OLD: the renamed folder; BACKUPS: the backup folder",
 	}
 	if commands.DefaultBackups != "" {
 		backups.Vi = "BACKUPS: thư mục sao lưu, mặc định là " + commands.DefaultBackups
@@ -65,8 +65,8 @@ func (s *Sheet) steps() []step {
 			Commands: commands.Prepare,
 		},
 		{
-			Vi:       "Chạy lệnh sau (" + backups.Vi + "), rồi nhập khóa:",
-			En:       "Run this (" + backups.En + "), then type the key:",
+			Vi:       "Chạy lệnh sau (" + backups.Vi + "), rồi nhập khóa. Nếu thư mục cũ đã mất, bỏ --old-data và tên thư mục đó.",
+			En:       "Run this (" + backups.En + "), then type the key. If the old folder is lost, leave out --old-data and its value.",
 			Commands: []string{commands.Restore},
 		},
 		{
@@ -153,7 +153,7 @@ func (s *Sheet) PDF(now time.Time) ([]byte, error) {
 		return nil, fmt.Errorf("draw the QR code: %w", err)
 	}
 
-	const codeSide = 45 // millimetres
+	const codeSide = 40 // millimetres
 	d := typeset.New(typeset.Options{Title: title.Vi, Date: now, Sans: true, BodySize: 11})
 	write := func(size float64, style string, lines ...string) {
 		for _, line := range lines {
@@ -177,7 +177,7 @@ func (s *Sheet) PDF(now time.Time) ([]byte, error) {
 	for i, step := range s.steps() {
 		write(0, "", fmt.Sprintf("%d. %s", i+1, step.Vi))
 		write(9, "", step.En)
-		write(0, "B", step.Commands...)
+		write(9, "B", step.Commands...) // small, so that no command is wrapped
 	}
 
 	var out bytes.Buffer
