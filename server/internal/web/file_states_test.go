@@ -220,7 +220,7 @@ func TestLiftingLeavesTheRulesOfANewDocumentWithTheSameID(t *testing.T) { // [A2
 	other := secretary.upload("b.pdf", servertest.PDF("Khác", 1)).Hash
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d3", Hash: other, Name: "b.pdf", Handling: rules})
 
-	secretary.expectError("DELETE", "/v1/meetings/"+testMeetingID+"/items/open/recalls/d3", nil, 422, string(meeting.InUse))
+	secretary.expectError("DELETE", "/v1/meetings/"+testMeetingID+"/items/open/recalls/d3", nil, 409, string(meeting.InUse))
 	newSignedInDevice(t, r, servertest.Delegate).expectStatus("GET", filePath(testMeetingID, "open", other), nil, 403)
 }
 
