@@ -17,7 +17,7 @@ import (
 // officialRequests asks the chairs to approve each submitted document, and the signers to sign each approved one. The
 // person who took the previous step is not asked, because their screen has already shown the next one. It includes the
 // requests for comments.
-func (s Service) officialRequests(state meeting.State, room roster.State, now time.Time) (out []request) {
+func (s Service) officialRequests(state meeting.State, now time.Time) (out []request) {
 	for _, ref := range state.RecordedOfficialRefs() {
 		v := meeting.OfficialVersion{Ref: ref, Version: state.OfficialDocument(ref).Latest()}
 		if s.Gate.State(protocol.FileRef{Hash: v.LatestFile().Hash}).IsErased() {

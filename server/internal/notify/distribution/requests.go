@@ -86,7 +86,7 @@ func (s Service) requestsOf(ctx context.Context, id string) ([]request, error) {
 	room := s.Registry.Roster().State()
 	now := s.Registry.Clock().Earliest() // so that a wrong clock sends no reminder
 
-	all := append(s.consultationRequests(state, room, now), s.officialRequests(state, room, now)...)
+	all := append(s.consultationRequests(state, room, now), s.officialRequests(state, now)...)
 	for i := range all {
 		all[i].RequestOf = id
 		all[i].body = state.Body
