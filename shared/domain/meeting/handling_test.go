@@ -215,7 +215,8 @@ func TestReapplyingRulesNeverWeakensThem(t *testing.T) { // [E18]
 func TestCopyOfARecalledDocumentStaysRecalled(t *testing.T) { // [A24]
 	for recall, want := range map[meeting.RecallTime]meeting.Code{meeting.RecallNow: meeting.Recalled, meeting.RecallAfterMeeting: ""} {
 		source := newOpenMeeting(t)
-		source.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "annex", Handling: meeting.Handling{Recall: recall}})
+		rules := meeting.Handling{Recall: recall}
+		source.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "annex", Handling: rules})
 		doc, _ := source.state.Contents["alpha"].Document("annex")
 
 		later := newOpenMeeting(t)
