@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -323,6 +324,38 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			d.waitFor("the document to return", load)
 		})
 	}
+}
+
+// The device has restarted since it learned of the rules, and follows no meeting that could tell it of their end.
+func TestFileOfATaskOpensAgainWhenRulesElsewhereAreLifted(t *testing.T) { // [A23]
+	r := servertest.New(t)
+	secretary := startDevice(t, t.TempDir())
+	secretary.signIn(r, servertest.Secretary, false)
+	m := openTestMeeting(secretary, 1)
+	ref := task.Ref{Task: "t"}
+	message := task.Message{Step: "s", Files: []task.File{{Hash: m.documentHash, Name: "a.pdf"}}}
+	assign := task.Assign{Ref: ref, Description: "Trình phương án", Assignee: task.Party{Person: servertest.Delegate}}
+	secretary.mustSucceed(r.ExecuteTask(servertest.Secretary, assign))
+	secretary.mustSucceed(r.ExecuteTask(servertest.Secretary, task.Answer{Ref: ref, Message: message}))
+
+	dir := t.TempDir()
+	d := fetchDocument(t, r, dir, servertest.Delegate, m)
+	closeMeeting(secretary, m)
+	d.waitFor("the end of the meeting", func() bool { return d.Agenda.Meeting(m.id).Phase == meeting.Closed })
+	change := meeting.SetDocumentHandling{Item: m.item, Document: m.doc, Handling: meeting.Handling{NoOffline: true}}
+	secretary.mustSucceed(r.Execute(m.id, servertest.Secretary, change))
+	secretary.waitForConfirmation(m, servertest.Delegate)
+	d.Device.Close()
+
+	change.Handling = meeting.Handling{}
+	secretary.mustSucceed(r.Execute(m.id, servertest.Secretary, change))
+	d = startDevice(t, dir)
+	file := reader.File{DocumentRef: session.DocumentRef{Task: ref.Task, Hash: m.documentHash}}
+	d.waitFor("the end of the block", func() bool { return d.Reader.FileView(file, 1).DocumentHash != "" })
+	d.waitFor("the file", func() bool {
+		doc, _ := d.Reader.TaskDocument(ref.Task, m.documentHash)
+		return doc != nil
+	})
 }
 
 func TestBlockedDocumentIsNotWaitingForItsDownload(t *testing.T) { // [A23]

@@ -98,6 +98,10 @@ func (f File) View(page int) View {
 // FileView is like ViewAt for a file. The view is read-only unless the user takes part in the file's meeting, because
 // notes are stored per meeting.
 func (svc *Service) FileView(f File, page int) View {
+	if login := svc.device.CurrentLogin(); login != nil && login.Session != nil {
+		login.Session.Files.Watch(f.DocumentRef) // a withheld file is never loaded, so nothing else asks whether that has ended
+	}
+
 	c := svc.currentContext(f.Meeting)
 	out := f.View(page)
 	out.Document.File = c.View.FileState(f.DocumentRef)
