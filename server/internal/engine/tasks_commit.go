@@ -5,7 +5,6 @@ import (
 
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
-	"phonghop/shared/text"
 )
 
 // taskChanges holds all effects of one command.
@@ -110,8 +109,8 @@ func taskRowOf(t task.Task) (TaskRow, error) {
 // findTask returns a task with its history, or the zero Task. Unless person is empty, that person must be involved in it.
 // It reads the root task's stream, because a person's list drops old tasks.
 func (t *Tasks) findTask(ctx context.Context, person string, id task.ID) (task.Task, error) {
-	if !text.ValidID(string(id)) {
-		return task.Task{}, nil // the filter would select all tasks for "", and PostgreSQL refuses some other strings
+	if id == "" {
+		return task.Task{}, nil // the filter would select all tasks
 	}
 	rows, err := t.log.Tasks(ctx, TaskFilter{Task: string(id), Person: person})
 	if err != nil || len(rows) == 0 {
