@@ -112,7 +112,7 @@ func (f *restoreFixture) expectWithheld(want map[string]meeting.Code) {
 	f.t.Helper()
 	for name, code := range want {
 		ref := protocol.FileRef{Meeting: "m", Item: "i", Hash: f.hashes[name]}
-		if got := f.Services().Gate.State(ref).Withheld; got != code {
+		if got := f.Services().Gate.Refusal(ref, meeting.FormPages); got != code {
 			f.t.Errorf("%s is withheld with %q, want %q", name, got, code)
 		}
 		if code == meeting.HeldAfterRestore {

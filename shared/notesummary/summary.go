@@ -94,9 +94,9 @@ func (s Source) Collect(pagesOf func(meeting.LayerID, meeting.Document) []Page) 
 // withPages adds the pages whose files were not recalled or erased. ok is false if there are none.
 func (s Source) withPages(d Document, item meeting.ItemID, pages []Page) (_ Document, ok bool) {
 	for _, p := range pages {
-		if state := s.Files(item, p.Hash); !state.IsWithdrawn() {
+		if state := s.Files(item, p.Hash); state.Allows(meeting.FormEntry) {
 			d.Pages = append(d.Pages, p)
-			d.IsConfidential = d.IsConfidential || !state.IsOrdinary()
+			d.IsConfidential = d.IsConfidential || !state.Allows(meeting.FormExact)
 		}
 	}
 	return d, len(d.Pages) > 0
@@ -111,7 +111,7 @@ func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meet
 
 	mapFrom := func(version int) reanchor.Map {
 		_, isKnown := mapByVersion[version]
-		if v, ok := d.Version(version); ok && !isKnown && version < latest && !s.Files(id.Item, v.Hash).IsWithdrawn() {
+		if v, ok := d.Version(version); ok && !isKnown && version < latest && s.Files(id.Item, v.Hash).Allows(meeting.FormEntry) {
 			mapByVersion[version] = toLatest(v)
 		}
 		return mapByVersion[version]

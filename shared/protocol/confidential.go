@@ -23,12 +23,9 @@ const (
 // enforces its rules. The value is "1".
 const HandlingParam = "handling"
 
-// Codes with which a confidential document is refused. See also meeting.NeedsIndependentLAN and
-// meeting.FileState.Withheld.
-const (
-	CodeConfidential         = "confidential"           // the document is not available in this form
-	CodeHandlingNotConfirmed = "handling_not_confirmed" // the request lacks HandlingParam
-)
+// CodeHandlingNotConfirmed refuses a confidential document to a request that lacks HandlingParam. For the other refusals, see
+// meeting.FileState.Refusal and meeting.NeedsIndependentLAN.
+const CodeHandlingNotConfirmed = "handling_not_confirmed"
 
 // Reasons why the server's network is not an independent LAN.
 const (

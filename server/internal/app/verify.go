@@ -107,7 +107,7 @@ func VerifyExport(ctx context.Context, location RoomStorageLocation, room, file 
 		if err != nil {
 			return err
 		}
-		stored.IsConfidential = records.IsConfidential
+		stored.MayExport = records.MayExport
 
 		report, err = export.Verify(file, stored)
 		return err

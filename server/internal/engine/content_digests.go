@@ -42,7 +42,7 @@ func contentDigestsOf(s meeting.State) contentDigests {
 
 		writeValues(details, id, item.Number, item.Parent, item.Kind, item.Details, item.Minutes, item.State)
 		for _, d := range content.Documents {
-			if !d.Handling.IsConfidential() {
+			if s.FileState(id, d.LatestVersion().Hash).Allows(meeting.FormExact) {
 				writeValues(milestones, id, d.ID, d.LatestVersion().Number, d.LatestVersion().Hash)
 				writeValues(details, d.Title, d.Kind)
 			}

@@ -330,6 +330,11 @@ func (c *FileRecords) State(ref protocol.FileRef) (out meeting.FileState) {
 	return out
 }
 
+// MayExport reports whether a file is available in meeting.FormExact, which does not depend on the place.
+func (c *FileRecords) MayExport(hash string) bool {
+	return c.State(protocol.FileRef{Hash: hash}).Allows(meeting.FormExact)
+}
+
 // statesIn returns the states of the files of one meeting.
 func (c *FileRecords) statesIn(meetingID string) meeting.FileStates {
 	return func(item meeting.ItemID, hash string) meeting.FileState {

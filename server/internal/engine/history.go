@@ -36,10 +36,10 @@ type History struct {
 	State meeting.State
 	// Snapshots maps the name of each stream that the person may read to its state.
 	Snapshots map[string]json.RawMessage
-	// Entries holds the events of these streams in log order, except for Withheld many that the person may not read. Their
+	// Entries holds the events of these streams in log order, except for WithheldEvents many that the person may not read. Their
 	// times are as stored; see meeting.CorrectTimes.
-	Entries  []LogEntry
-	Withheld int
+	Entries        []LogEntry
+	WithheldEvents int
 }
 
 // History replays a meeting for an export. It does not start the meeting's actor, so exporting all meetings needs only
@@ -100,7 +100,7 @@ func (r *MeetingReader) History(ctx context.Context, person, id string) (h Histo
 		}
 		wasRestricted := wasOutsideAudience[i] && !s.Items[events[i].Item].Restricted && !isSecretary
 		if i < draftEnd || wasRestricted || pastIsHidden[e.Stream] {
-			h.Withheld++
+			h.WithheldEvents++
 			continue
 		}
 		h.Entries = append(h.Entries, e)

@@ -78,11 +78,15 @@ func (j *Job) listArchive(s meeting.State, data generator.MeetingData) ([]dossie
 	}
 
 	return slices.DeleteFunc(entries, func(e dossierEntry) bool {
-		isOmitted := j.Gate.IsConfidential(e.hash)
-		if isOmitted {
+		switch j.Gate.Refusal(protocol.FileRef{Hash: e.hash}, meeting.FormExact) {
+		case "":
+			return false
+		case meeting.DocumentErased:
+			j.Warn(protocol.WarningFileOmitted, e.Subject)
+		default:
 			j.Warn(protocol.WarningConfidentialOmitted, e.Subject)
 		}
-		return isOmitted
+		return true
 	}), nil
 }
 
@@ -229,11 +233,6 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.M
 		for _, v := range d.Versions {
 			detail, isArchived := versionRemark(s.Contents[id], d, v)
 			if !isArchived {
-				continue
-			}
-
-			if j.Gate.State(protocol.FileRef{Hash: v.Hash}).IsErased() {
-				j.Warn(protocol.WarningFileOmitted, d.Title)
 				continue
 			}
 

@@ -13,6 +13,7 @@ import (
 	"phonghop/server/internal/files/convert/imagepdf"
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/gate"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -57,7 +58,7 @@ func (a *archiveWriter) addStored(ctx context.Context, e dossierEntry) error {
 	}
 
 	var f *document.File
-	file, err := a.Gate.Open(ctx, a.request(e.item, e.hash, gate.FormExact))
+	file, err := a.Gate.Open(ctx, a.request(e.item, e.hash, meeting.FormExact))
 	if err == nil {
 		f, err = a.openFile(ctx, file, e.Subject)
 	}

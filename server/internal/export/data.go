@@ -123,7 +123,7 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 		return err
 	}
 
-	if err := d.out.AddLog(folder, h.Entries, h.Withheld); err != nil {
+	if err := d.out.AddLog(folder, h.Entries, h.WithheldEvents); err != nil {
 		return err
 	}
 
@@ -299,7 +299,7 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 }
 
 func (d *dataWriter) addStored(ctx context.Context, folder string, stored storedFile) error {
-	request := d.request(stored.Item, stored.Hash, gate.FormExact)
+	request := d.request(stored.Item, stored.Hash, meeting.FormExact)
 	request.FileRef = stored.FileRef
 	pdfName := path.Join(folder, stored.folder, stored.name+".pdf")
 

@@ -159,7 +159,7 @@ func (j *Job) includesItem(s meeting.State, id meeting.ItemID) bool {
 }
 
 // request asks the gate for a file of the meeting, which the person saves with the export.
-func (j *Job) request(item meeting.ItemID, hash string, form gate.Form) gate.Request {
+func (j *Job) request(item meeting.ItemID, hash string, form meeting.FileForm) gate.Request {
 	return gate.Request{
 		FileRef: protocol.FileRef{Meeting: j.Meeting, Item: item, Hash: hash},
 		To:      gate.Recipient{Person: j.Person, Device: j.Device},

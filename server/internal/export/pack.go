@@ -143,7 +143,7 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 		footer = "HẠN CHẾ · " + footer
 	}
 
-	file, err := p.Gate.Open(ctx, p.request(item.ID, version.Hash, gate.FormCopy))
+	file, err := p.Gate.Open(ctx, p.request(item.ID, version.Hash, meeting.FormCopy))
 	if isWithheld(err) {
 		p.Warn(protocol.WarningConfidentialOmitted, d.Title)
 		p.addEntry(generator.PackEntry{Title: "Tài liệu " + label, Note: "tài liệu bảo mật, không đưa vào tập này", Level: level}, 0)

@@ -28,8 +28,8 @@ type Report struct {
 // Room is what an export is compared with.
 type Room struct {
 	Log bundle.RoomLog
-	// IsConfidential reports whether a file has handling rules in any meeting.
-	IsConfidential func(hash string) bool
+	// MayExport reports whether a file's handling rules, in all meetings, let it go into a package.
+	MayExport func(hash string) bool
 }
 
 // Verify checks a data export or an archive package, and compares it with the room unless that is zero. Differences are
@@ -93,7 +93,7 @@ func comparePackage(a *hashzip.Archive, header sip.Header, room Room) {
 			// The package has the latest file.
 		case slices.ContainsFunc(f.Hashes, isPresent):
 			a.AddUnchecked("%s: the room has a newer timestamp or newer validation data for it", f)
-		case room.IsConfidential(f.Hashes[0]):
+		case !room.MayExport(f.Hashes[0]):
 			a.AddUnchecked("%s: it is confidential, and was left out", f)
 		case f.Ref.Item != "":
 			a.AddUnchecked("%s: it belongs to a restricted item, and was left out", f)
@@ -103,7 +103,7 @@ func comparePackage(a *hashzip.Archive, header sip.Header, room Room) {
 	}
 
 	checkMeetingDocuments(a, s, isPresent, func(hash string) bool { // the room's stream names only erased files
-		return room.IsConfidential(hash) ||
+		return !room.MayExport(hash) ||
 			slices.ContainsFunc(roomEntries, func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(hash)) })
 	})
 

@@ -58,7 +58,8 @@ func (s *Service) Status(ctx context.Context, caller meeting.PersonID, id ID) (o
 
 // hasErasedFile reports whether the submitted file of a version or its source was erased, so that it must be submitted again.
 func (s *Service) hasErasedFile(v official.Version) bool {
-	return s.Gate.State(protocol.FileRef{Hash: v.File.Hash}).IsErased() || s.Gate.State(protocol.FileRef{Hash: v.Source.Hash}).IsErased()
+	return !s.Gate.Allows(protocol.FileRef{Hash: v.File.Hash}, meeting.FormReference) ||
+		!s.Gate.Allows(protocol.FileRef{Hash: v.Source.Hash}, meeting.FormReference)
 }
 
 // Configure adds a document, or chooses its text, issuer, signer and recipients. A new text must be a file that the caller has

@@ -166,7 +166,7 @@ func TestOpenedFileGivesNothingAfterItsStateHasChanged(t *testing.T) { // [A20]
 
 	removal := meeting.RemoveDocument{Item: "open", Document: "d3"}
 	for _, change := range []meeting.Command{setRules(meeting.Handling{Watermark: true}), removal} {
-		file, err := r.Services().Gate.Open(t.Context(), gate.Request{FileRef: ref, To: reader, Form: gate.FormPages})
+		file, err := r.Services().Gate.Open(t.Context(), gate.Request{FileRef: ref, To: reader, Form: meeting.FormPages})
 		if err != nil {
 			t.Fatal(err)
 		}

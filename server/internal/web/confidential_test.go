@@ -205,7 +205,7 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 		filePath(testMeetingID, "open", hash)+"/rotated",
 		protocol.RotatePagesRequest{Degrees: 90},
 		403,
-		protocol.CodeConfidential,
+		string(meeting.Confidential),
 	)
 
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
@@ -258,7 +258,7 @@ func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 		"/pages/1/text?handling=1",
 		"/pages/1/texts?handling=1",
 	} {
-		secretary.expectError("GET", base+path, nil, 403, protocol.CodeConfidential)
+		secretary.expectError("GET", base+path, nil, 403, string(meeting.Confidential))
 	}
 }
 
@@ -332,7 +332,7 @@ func TestCopyOfConfidentialFileKeepsItsRules(t *testing.T) { // [A23]
 			t.Errorf("the copy is recalled with the first document: %d", resp.StatusCode)
 		}
 		secretary.runCommand("m2", meeting.SetDocumentHandling{Item: "i", Document: "d", Handling: change})
-		secretary.expectError("GET", filePath("m2", "i", hash)+"?handling=1", nil, 403, protocol.CodeConfidential)
+		secretary.expectError("GET", filePath("m2", "i", hash)+"?handling=1", nil, 403, string(meeting.Confidential))
 	}
 
 	secretary.runCommand(meeting.SharedShelfID, createShelfCommand(meeting.ForLibrary))

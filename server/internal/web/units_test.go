@@ -382,7 +382,7 @@ func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
 
 	restrict := meeting.SetDocumentHandling{Item: "i", Document: "d", Handling: meeting.Handling{NoDownload: true}}
 	head.expectCommandRefused("own", restrict, http.StatusConflict, meeting.BadState)
-	if r.Services().Gate.IsConfidential(file.Hash) {
+	if r.Services().Registry.FileRecords().IsConfidential(file.Hash) {
 		t.Error("the draft restricts a file in all meetings")
 	}
 

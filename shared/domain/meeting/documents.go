@@ -290,7 +290,7 @@ func (d *decision) moveToOtherItem(c MoveDocument) error {
 	switch {
 	case d.state.Phase != Draft:
 		return newRefusal(BadState, string(d.state.Phase))
-	case doc.Handling.IsConfidential():
+	case !d.state.FileState(c.Item, doc.LatestVersion().Hash).Allows(FormExact):
 		return newRefusal(BadState, "handling")
 	}
 

@@ -91,6 +91,7 @@ const (
 	NeedsIndependentLAN   Code = "needs_independent_lan"  // a state secret outside independent LAN mode
 	GradeTooHigh          Code = "grade_too_high"         // a grade above GradeSecret
 	GradeIsFinal          Code = "grade_is_final"         // a grade cannot be removed
+	Confidential          Code = "confidential"           // the file is not available in this form
 	ConfidentialElsewhere Code = "confidential_elsewhere" // the file has stricter rules in another document
 	Recalled              Code = "recalled"
 	HeldAfterRestore      Code = "held_after_restore" // the room's backup is older than the file's rules or its erasure

@@ -122,7 +122,10 @@ func FileOf(s meeting.State, h protocol.MeetingHit) (item meeting.ItemID, hash s
 // check audiences.
 func IsWithdrawn(s meeting.State, files meeting.FileStates, h protocol.MeetingHit) bool {
 	state := files(FileOf(s, h))
-	return state.IsWithdrawn() || (h.In == protocol.HitInPage && !state.IsOrdinary())
+	if h.In == protocol.HitInPage {
+		return !state.Allows(meeting.FormExact)
+	}
+	return !state.Allows(meeting.FormEntry)
 }
 
 func newEntry(at protocol.MeetingHit, content string) entry {

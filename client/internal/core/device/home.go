@@ -128,7 +128,7 @@ func (d *Device) MayStorePicture(hash string) (until time.Time, ok bool) {
 		d.login.Session == nil ||
 		d.login.room.SharedDevice ||
 		d.login.idle.Locked ||
-		!d.login.Session.Files.IsOrdinary(hash) {
+		!d.login.Session.Files.MayExport(hash) {
 		return until, false
 	}
 

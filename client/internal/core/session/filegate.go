@@ -59,8 +59,9 @@ type FileGate struct {
 	isUnsaved     bool
 }
 
-// IsOrdinary reports whether nothing restricts a file in any place that the device knows. It does not block.
-func (g *FileGate) IsOrdinary(hash string) bool { return !g.states.Load().isProtected(hash) }
+// MayExport reports whether a part of a file may be kept outside the cache, because nothing restricts the file in any place that the
+// device knows. It does not block.
+func (g *FileGate) MayExport(hash string) bool { return !g.states.Load().isProtected(hash) }
 
 // Watch keeps the state of a file up to date for the rest of the session. That happens by itself for the files of the subscribed
 // meetings, and for those whose info was read.
@@ -77,7 +78,7 @@ func (g *FileGate) Watch(r DocumentRef) {
 func (g *FileGate) handleRefusal(r DocumentRef, err error) {
 	switch meeting.Code(CodeOf(err)) {
 	case meeting.DocumentErased, meeting.Recalled, meeting.HeldAfterRestore, meeting.ConfidentialElsewhere,
-		protocol.CodeConfidential, protocol.CodeHandlingNotConfirmed:
+		meeting.Confidential, protocol.CodeHandlingNotConfirmed:
 		g.mu.Lock()
 		defer g.mu.Unlock()
 		g.watched[r] = true

@@ -69,7 +69,7 @@ func watermarkedKey(hash string) string { return hash + "-marked" }
 // cacheKey returns the name under which the cache has a file's parts for a place, or "" if it may have none.
 func (s *fileStates) cacheKey(r DocumentRef) string {
 	switch state := s.of(r); {
-	case !state.MayBeStored():
+	case !state.Allows(meeting.FormStored):
 		return ""
 	case state.Handling.IsConfidential():
 		return watermarkedKey(r.Hash)

@@ -7,7 +7,6 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 func TestChangesSinceTheVersionThatWasRead(t *testing.T) {
@@ -30,6 +29,6 @@ func TestChangesSinceTheVersionThatWasRead(t *testing.T) {
 		meeting.SetDocumentHandling{Item: m.item, Document: m.doc, Handling: meeting.Handling{NoDownload: true}}))
 	d.waitFor("the comparison is withdrawn", func() bool {
 		got, err := d.Reader.Changes(m.id, m.item, all[1].Hash, all[2].Hash)
-		return got == nil && device.ErrorCode(err) == protocol.CodeConfidential
+		return got == nil && device.ErrorCode(err) == string(meeting.Confidential)
 	})
 }

@@ -25,13 +25,11 @@ type changesLoad struct {
 func (l *changesLoad) refusal(v session.View) error {
 	m := v.Meetings[l.ref.Meeting]
 	for _, hash := range []string{l.ref.Hash, l.oldHash} {
-		switch state := v.FileStatesIn(l.ref.Meeting)(l.ref.Item, hash); {
-		case !hasVersion(m, l.ref.Item, hash):
+		if !hasVersion(m, l.ref.Item, hash) {
 			return device.NewError(protocol.CodeNotFound)
-		case state.IsErased():
-			return device.NewError(string(state.Withheld))
-		case !state.IsOrdinary():
-			return device.NewError(protocol.CodeConfidential)
+		}
+		if code := v.FileStatesIn(l.ref.Meeting)(l.ref.Item, hash).Refusal(meeting.FormExact); code != "" {
+			return device.NewError(string(code))
 		}
 	}
 

@@ -14,7 +14,7 @@ import (
 // erased, or not among the user's documents. It does not block.
 func (svc *Service) HasCover(meetingID string, item meeting.ItemID, hash string) bool {
 	view := svc.device.SessionView()
-	return hasVersion(view.Meetings[meetingID], item, hash) && view.FileStatesIn(meetingID)(item, hash).IsOrdinary()
+	return hasVersion(view.Meetings[meetingID], item, hash) && view.FileStatesIn(meetingID)(item, hash).Allows(meeting.FormExact)
 }
 
 // Cover returns a file's first page, at most 800 pixels wide. This does not count as opening the document. A large

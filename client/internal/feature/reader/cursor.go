@@ -105,7 +105,7 @@ func (svc *Service) FileView(f File, page int) View {
 	c := svc.currentContext(f.Meeting)
 	out := f.View(page)
 	out.Document.File = c.View.FileState(f.DocumentRef)
-	if out.Document.File.Withheld != "" {
+	if !out.Document.File.Allows(meeting.FormPages) {
 		out.DocumentHash = ""
 	}
 

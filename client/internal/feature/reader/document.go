@@ -85,9 +85,9 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, allowed bool) (d 
 	login := svc.device.CurrentLogin()
 	key := ref.Meeting + "/" + string(ref.Item) + "/" + string(ref.Task) + "/" + ref.Hash
 	switch {
-	case state.Withheld != "":
+	case !state.Allows(meeting.FormPages):
 		delete(svc.documentLoads, key)
-		return nil, device.NewError(string(state.Withheld))
+		return nil, device.NewError(string(state.Refusal(meeting.FormPages)))
 	case login == nil || !allowed:
 		delete(svc.documentLoads, key)
 		return nil, device.NewError(protocol.CodeNotFound)

@@ -95,7 +95,7 @@ func (c meetingContext) fillDocument(out *View) {
 	out.PageCount = shown.Pages
 
 	out.Document.File = c.FileState(pos.Item, shown.Hash)
-	if out.Document.File.Withheld != "" {
+	if !out.Document.File.Allows(meeting.FormPages) {
 		out.DocumentHash = ""
 	}
 

@@ -164,7 +164,7 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 	m := view.Meetings[meetingID]
 	issued := issuedVersions(m, view.Me.ID)
 	for _, h := range search.hits {
-		if !view.FileStatesIn(meetingID)(h.Position.Item, h.Hash).IsOrdinary() {
+		if !view.FileStatesIn(meetingID)(h.Position.Item, h.Hash).Allows(meeting.FormExact) {
 			continue
 		}
 
@@ -333,7 +333,8 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 
 				seen[v.Hash] = true
 				pos := agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
-				if state := s.View().FileStatesIn(meetingID)(item, v.Hash); !state.IsOrdinary() && !state.IsErased() {
+				refusal := s.View().FileStatesIn(meetingID)(item, v.Hash).Refusal(meeting.FormExact)
+				if refusal != "" && refusal != meeting.DocumentErased {
 					svc.updateSearch(ctx, meetingID, search, func() {
 						search.unsearchable = append(search.unsearchable, UnsearchableDocument{
 							Item:           item,

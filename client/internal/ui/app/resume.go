@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/reader/pageview"
 	"phonghop/client/internal/ui/reader/readerscreen"
+	"phonghop/shared/domain/meeting"
 )
 
 // A browser tab covers the starting client with an HTML page or with a picture of the last page. This file removes that
@@ -93,7 +94,7 @@ func (a *App) storablePage() (view *pageview.PageView, hash string) {
 	if !ok || a.Shell.IsBallotShown() || a.Shell.IsCovered() || a.Shell.Host.Stack.Depth() > 0 {
 		return nil, ""
 	}
-	if v := a.Reader.View(r.MeetingID()); r.ShowsOnlyPage() && !v.ItemRow.Restricted && v.Document.File.IsOrdinary() {
+	if v := a.Reader.View(r.MeetingID()); r.ShowsOnlyPage() && !v.ItemRow.Restricted && v.Document.File.Allows(meeting.FormExact) {
 		hash = v.DocumentHash
 	}
 	return r.PageView(), hash

@@ -28,7 +28,7 @@ func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyn
 		data.Selected = true
 	}
 
-	if label := ConfidentialLabel(d); label != "" {
+	if label := FileStateLabel(d); label != "" {
 		data.Chips = append(data.Chips, widget.NewChip(label, widget.ChipNeutral).WithIcon(icons.Lock))
 	}
 	if d.AddedAfterClose {
@@ -46,16 +46,18 @@ func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyn
 				widget.ChipNeutral,
 			).WithIcon(icons.Download),
 		)
-	case shouldBeOnDevice && ConfidentialLabel(d) == "":
+	case shouldBeOnDevice && FileStateLabel(d) == "":
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.not_on_device"), widget.ChipNeutral).WithIcon(icons.Download))
 	}
 
 	return widget.NewCard(data, onTap)
 }
 
-// ConfidentialLabel returns the short label of a confidential document, or "" for an ordinary one.
-func ConfidentialLabel(d agenda.DocumentRow) string {
+// FileStateLabel returns the short label of the state of a document's file, or "" for an ordinary one.
+func FileStateLabel(d agenda.DocumentRow) string {
 	switch {
+	case d.File.IsErased():
+		return i18n.T("erase.chip")
 	case d.File.Withheld == meeting.Recalled:
 		return i18n.T("handling.recalled")
 	case d.File.Withheld == meeting.HeldAfterRestore:

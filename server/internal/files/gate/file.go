@@ -40,9 +40,9 @@ func (f File) checkUnchanged() error {
 }
 
 // check returns nil if the file may still be read, and its rules allow a form.
-func (f File) check(form Form) error {
+func (f File) check(form meeting.FileForm) error {
 	if f.Rules.IsConfidential() && form < f.request.Form {
-		return refuse(protocol.CodeConfidential, "document")
+		return refuse(meeting.Confidential, "document")
 	}
 	return f.checkUnchanged()
 }
@@ -64,7 +64,7 @@ func (f File) IsWatermarked() bool { return f.Rules.IsConfidential() }
 // Record returns the file's size, pages and signatures. For a watermarked file it has nothing that quotes the text, and Info.NoCopy
 // is true. The caller must not modify it.
 func (f File) Record(ctx context.Context) (document.Record, error) {
-	if err := f.check(FormPages); err != nil {
+	if err := f.check(meeting.FormPages); err != nil {
 		return document.Record{}, err
 	}
 
@@ -86,7 +86,7 @@ func (f File) Outline(ctx context.Context) (document.Outline, error) {
 
 // Signatures returns the digital signatures, checked against the authorities that the room trusts now.
 func (f File) Signatures(ctx context.Context) ([]document.Signature, error) {
-	if err := f.check(FormPages); err != nil {
+	if err := f.check(meeting.FormPages); err != nil {
 		return nil, err
 	}
 	return f.gate.documents.Signatures(ctx, f.Hash)
@@ -94,7 +94,7 @@ func (f File) Signatures(ctx context.Context) ([]document.Signature, error) {
 
 // Recognition returns the progress of text recognition.
 func (f File) Recognition(ctx context.Context) (document.RecognitionProgress, error) {
-	if err := f.check(FormPages); err != nil {
+	if err := f.check(meeting.FormPages); err != nil {
 		return document.RecognitionProgress{}, err
 	}
 	return f.gate.documents.RecognitionProgress(ctx, f.Hash)
@@ -102,7 +102,7 @@ func (f File) Recognition(ctx context.Context) (document.RecognitionProgress, er
 
 // Text returns the words of a page.
 func (f File) Text(ctx context.Context, page int) (document.Text, error) {
-	if err := f.check(FormExact); err != nil {
+	if err := f.check(meeting.FormExact); err != nil {
 		return document.Text{}, err
 	}
 	return f.gate.documents.Text(ctx, f.Hash, page)
@@ -127,7 +127,7 @@ func (g *Gate) FindStamp(ctx context.Context, hash string) (grade meeting.Grade,
 
 // Open opens the stored PDF, which the caller must close.
 func (f File) Open(ctx context.Context) (*document.File, error) {
-	if err := f.check(FormExact); err != nil {
+	if err := f.check(meeting.FormExact); err != nil {
 		return nil, err
 	}
 	return f.gate.documents.Open(ctx, f.Hash)
@@ -135,7 +135,7 @@ func (f File) Open(ctx context.Context) (*document.File, error) {
 
 // OpenOriginal opens the file that the PDF was converted from; see document.Service.OpenOriginal.
 func (f File) OpenOriginal(ctx context.Context) (original *document.File, name string, err error) {
-	if err := f.check(FormExact); err != nil {
+	if err := f.check(meeting.FormExact); err != nil {
 		return nil, "", err
 	}
 	return f.gate.documents.OpenOriginal(ctx, f.Hash)
@@ -144,7 +144,7 @@ func (f File) OpenOriginal(ctx context.Context) (original *document.File, name s
 // OpenCopy opens the PDF that the reader may save, which the caller must close. That is the stored file, or else a new one at the
 // path temp, which has the watermarked page images and none of the text, fonts or attachments.
 func (f File) OpenCopy(ctx context.Context, temp string) (*os.File, error) {
-	if err := f.check(FormCopy); err != nil {
+	if err := f.check(meeting.FormCopy); err != nil {
 		return nil, err
 	}
 
@@ -221,7 +221,7 @@ func (f File) finishImage(
 	img document.RenderedImage,
 	pageSize, origin image.Point,
 ) (out document.RenderedImage, err error) {
-	if err := f.check(FormPages); err != nil {
+	if err := f.check(meeting.FormPages); err != nil {
 		return out, err
 	}
 	if !f.IsWatermarked() {
@@ -242,7 +242,7 @@ func (f File) finishImage(
 
 // PositionMapFrom returns the map that converts positions in an earlier version to positions in this one. It holds no text.
 func (f File) PositionMapFrom(ctx context.Context, old File) (reanchor.Map, error) {
-	if err := cmp.Or(f.check(FormPages), old.check(FormPages)); err != nil {
+	if err := cmp.Or(f.check(meeting.FormPages), old.check(meeting.FormPages)); err != nil {
 		return reanchor.Map{}, err
 	}
 	return f.gate.documents.ReanchorMap(ctx, old.Hash, f.Hash)
@@ -250,7 +250,7 @@ func (f File) PositionMapFrom(ctx context.Context, old File) (reanchor.Map, erro
 
 // ChangesSince compares the text with that of an earlier version, and quotes both.
 func (f File) ChangesSince(ctx context.Context, old File) (protocol.Changes, error) {
-	if err := cmp.Or(f.check(FormExact), old.check(FormExact)); err != nil {
+	if err := cmp.Or(f.check(meeting.FormExact), old.check(meeting.FormExact)); err != nil {
 		return protocol.Changes{}, err
 	}
 

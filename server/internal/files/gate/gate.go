@@ -81,19 +81,6 @@ func New(ctx context.Context, config Config) (*Gate, error) {
 	return g, nil
 }
 
-// Form is a form in which a file's content leaves the server.
-type Form int
-
-// Forms, from the one that reveals most. Each includes those after it.
-const (
-	// FormExact is the stored file, its original or its text. A confidential file is never available in this form.
-	FormExact Form = iota
-	// FormCopy is a PDF to save or print, alone or in a meeting pack.
-	FormCopy
-	// FormPages is page images, and the page sizes and other data that a reader needs to show them.
-	FormPages
-)
-
 // Recipient is a person on a device. The zero Device means that no content leaves the server with this request.
 type Recipient struct {
 	Person roster.Person
@@ -104,7 +91,7 @@ type Recipient struct {
 type Request struct {
 	protocol.FileRef
 	To   Recipient
-	Form Form
+	Form meeting.FileForm // FormExact, FormCopy or FormPages
 	// IsSaved is true if the content becomes a file outside the app, where a recall cannot delete it.
 	IsSaved bool
 	// LacksHandlingParam is true if the client did not state that it enforces the rules, for example because it has not yet
@@ -155,7 +142,7 @@ func (g *Gate) OpenListed(ctx context.Context, r Request) (File, error) {
 	return f, nil
 }
 
-// OpenOrdinary returns a file in FormExact for the server's own work, such as making a fair copy or attaching it to an e-mail. It
+// OpenOrdinary returns a file in meeting.FormExact for the server's own work, such as making a fair copy or attaching it to an e-mail. It
 // refuses a confidential file with meeting.ConfidentialElsewhere. The caller has checked the permissions.
 func (g *Gate) OpenOrdinary(ctx context.Context, hash string) (File, error) {
 	return g.OpenListed(ctx, Request{FileRef: protocol.FileRef{Hash: hash}})
@@ -175,22 +162,19 @@ func (g *Gate) decide(r Request) (meeting.Handling, error) {
 	state := g.records.State(r.FileRef)
 	rules := state.Handling
 
-	var code meeting.Code
+	code := state.Refusal(min(r.Form, meeting.FormPages))
 	switch {
 	case state.IsOrdinary():
 		return rules, nil
 	case state.IsErased():
 		return rules, document.Refuse(document.CodeErased, "%s", r.Hash)
 	case state.Withheld != "":
-		code = state.Withheld
 	case rules.Grade != "" && !g.LAN.IsActive():
 		code = meeting.NeedsIndependentLAN
 	case r.LacksHandlingParam:
 		code = protocol.CodeHandlingNotConfirmed
-	case r.Form == FormPages, r.Form == FormCopy && !rules.NoDownload:
+	case code == "":
 		return rules, nil
-	default:
-		code = protocol.CodeConfidential
 	}
 
 	return rules, refuse(code, "document")
@@ -198,12 +182,20 @@ func (g *Gate) decide(r Request) (meeting.Handling, error) {
 
 func refuse(code meeting.Code, what string) error { return &meeting.Refusal{Code: code, What: what} }
 
-// State returns the state of a file in a place, for choosing a label or leaving the file out of a list. It checks no permissions.
-func (g *Gate) State(ref protocol.FileRef) meeting.FileState { return g.records.State(ref) }
+// Refusal returns why a file is not available in a place and a form, or "" if it is. It is for deciding what to list, name or offer,
+// and checks no permissions. Without a place, a confidential file is refused with meeting.ConfidentialElsewhere.
+func (g *Gate) Refusal(ref protocol.FileRef, form meeting.FileForm) meeting.Code {
+	return g.records.State(ref).Refusal(form)
+}
 
-// IsConfidential reports whether a file has rules anywhere in the room, even if it was erased. It is for withholding what
-// describes the file, such as a title in an e-mail.
-func (g *Gate) IsConfidential(hash string) bool { return g.records.IsConfidential(hash) }
+// Allows reports whether Refusal returns "".
+func (g *Gate) Allows(ref protocol.FileRef, form meeting.FileForm) bool {
+	return g.Refusal(ref, form) == ""
+}
+
+// MayExport reports whether a file, and what describes it, may go into an e-mail, an archive package or another system. That does not
+// depend on the place.
+func (g *Gate) MayExport(hash string) bool { return g.records.MayExport(hash) }
 
 // Version returns protocol.FileStates.Version.
 func (g *Gate) Version() string { return g.records.Version() }

@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/store/kvstore"
+	"phonghop/shared/domain/meeting"
 )
 
 // Derivation is how the server has made a PDF from another one. The file that a PDF was converted from is not listed here, because
@@ -82,7 +83,7 @@ func (t *sourceTable) add(ctx context.Context, hash string, source Source, now t
 // StoreDerived stores a PDF that was made from this file; see document.Service.Upload. From then on, the two share their rules, and
 // are erased together.
 func (f File) StoreDerived(ctx context.Context, by Derivation, name string, content io.Reader) (document.Document, error) {
-	if err := f.check(FormExact); err != nil {
+	if err := f.check(meeting.FormExact); err != nil {
 		return document.Document{}, err
 	}
 
@@ -95,7 +96,7 @@ func (f File) StoreDerived(ctx context.Context, by Derivation, name string, cont
 		return d, err
 	}
 
-	return d, f.check(FormExact) // an erasure during the upload did not know of the new file
+	return d, f.check(meeting.FormExact) // an erasure during the upload did not know of the new file
 }
 
 // SourceOf returns what a file was made from. ok is false for an upload or a generated document.

@@ -12,15 +12,11 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/files/document"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 	"phonghop/shared/textrun"
 )
-
-// isOrdinary reports whether a file's text is available. That does not depend on the place.
-func (g *Gate) isOrdinary(hash string) bool {
-	return g.records.State(protocol.FileRef{Hash: hash}).IsOrdinary()
-}
 
 // Search passes each page that matches q to found, in the order of the files and their pages, until that returns false. found must
 // not block. skip is the number of initial matches to omit. Files that are not ordinary are left out, because even a count of
@@ -34,7 +30,7 @@ func (g *Gate) Search(
 ) error {
 	var hashes []string
 	for _, f := range files {
-		if g.isOrdinary(f.Hash) {
+		if g.MayExport(f.Hash) {
 			hashes = append(hashes, f.Hash)
 		}
 	}
@@ -48,7 +44,7 @@ func (g *Gate) Search(
 // The caller must report only those that the person may read.
 func (g *Gate) CountMatchingPages(ctx context.Context, q text.Query) (map[string]int, error) {
 	pages, err := g.documents.SearchAll(ctx, q)
-	maps.DeleteFunc(pages, func(hash string, _ int) bool { return !g.isOrdinary(hash) })
+	maps.DeleteFunc(pages, func(hash string, _ int) bool { return !g.MayExport(hash) })
 	return pages, err
 }
 
@@ -67,7 +63,7 @@ func (g *Gate) Unsearched(ctx context.Context, files []engine.ReadableFile) (out
 
 	for _, f := range files {
 		entry := protocol.UnsearchedDocument{Item: string(f.Item), Document: string(f.Document), Hash: f.Hash}
-		if g.IsConfidential(f.Hash) {
+		if g.records.IsConfidential(f.Hash) {
 			entry.Confidential = true
 			out = append(out, entry)
 			continue
@@ -93,7 +89,7 @@ func (g *Gate) Unsearched(ctx context.Context, files []engine.ReadableFile) (out
 
 // CompressedText returns the protocol.PageText of a page as gzipped JSON.
 func (f File) CompressedText(ctx context.Context, page int) (out textrun.Page, err error) {
-	if err := f.check(FormExact); err != nil {
+	if err := f.check(meeting.FormExact); err != nil {
 		return out, err
 	}
 

@@ -20,7 +20,7 @@ import (
 func (s Service) officialRequests(state meeting.State, now time.Time) (out []request) {
 	for _, ref := range state.RecordedOfficialRefs() {
 		v := meeting.OfficialVersion{Ref: ref, Version: state.OfficialDocument(ref).Latest()}
-		if s.Gate.State(protocol.FileRef{Hash: v.LatestFile().Hash}).IsErased() {
+		if !s.Gate.Allows(protocol.FileRef{Hash: v.LatestFile().Hash}, meeting.FormReference) {
 			continue
 		}
 

@@ -69,14 +69,14 @@ func lastOccasion(state meeting.State, now time.Time) time.Time {
 }
 
 // title returns the title of a meeting or consultation for an e-mail. A consultation is usually named after its
-// documents, so the result is empty if one of them is confidential. It is also empty for a restricted consultation.
+// documents, so the result is empty if one of them may not be exported. It is also empty for a restricted consultation.
 func (s Service) title(state meeting.State) string {
 	if state.IsRestrictedConsultation() {
 		return ""
 	}
 
-	isConfidential := func(d meeting.Document) bool { return s.Gate.IsConfidential(d.LatestVersion().Hash) }
-	if state.Purpose == meeting.ForOpinions && slices.ContainsFunc(state.Contents[meeting.ConsultationItem].Documents, isConfidential) {
+	isWithheld := func(d meeting.Document) bool { return !s.Gate.MayExport(d.LatestVersion().Hash) }
+	if state.Purpose == meeting.ForOpinions && slices.ContainsFunc(state.Contents[meeting.ConsultationItem].Documents, isWithheld) {
 		return ""
 	}
 	return strings.TrimSuffix(state.Title, ".")

@@ -198,7 +198,7 @@ func (s Service) drop(ctx context.Context, unsent []mailqueue.Delivery) error {
 // external servers.
 func (s Service) isAttached(state meeting.State, v meeting.OfficialVersion) bool {
 	file := v.LatestFile()
-	return state.RestrictedItemOf(v.Ref) == "" && file.Bytes <= maxAttachmentBytes && !s.Gate.IsConfidential(file.Hash)
+	return state.RestrictedItemOf(v.Ref) == "" && file.Bytes <= maxAttachmentBytes && s.Gate.MayExport(file.Hash)
 }
 
 // Attachment returns the latest file of a version, or nil if it is restricted or too large for e-mail.
@@ -278,7 +278,7 @@ func (s Service) isOfConfidentialDraft(state meeting.State, ref meeting.Official
 	return exists && slices.ContainsFunc(content.MatterOf(vote).Votes, func(v meeting.Voting) bool {
 		draft, _ := content.Document(v.Plan.About.Document)
 		version, _ := draft.Version(v.TextVersion)
-		return s.Gate.IsConfidential(version.Hash)
+		return !s.Gate.MayExport(version.Hash)
 	})
 }
 

@@ -109,12 +109,12 @@ func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, source gate.
 // exportAnnotated sends a document with the caller's private annotations (layer=private) or the shared ones
 // (layer=shared).
 func (h *DocumentHandler) exportAnnotated(r httpx.Request) error {
-	file, err := h.openToSave(r, gate.FormCopy)
+	file, err := h.openToSave(r, meeting.FormCopy)
 	if err != nil {
 		return err
 	}
 
-	strokes, err := h.strokesForExport(r.Context(), r.Caller, fileRequest(r, gate.FormCopy).FileRef, r.Query("layer"))
+	strokes, err := h.strokesForExport(r.Context(), r.Caller, fileRequest(r, meeting.FormCopy).FileRef, r.Query("layer"))
 	if err != nil {
 		return err
 	}
@@ -273,7 +273,7 @@ func (h *DocumentHandler) mapStrokesToVersion(
 	for _, s := range strokes {
 		old := file
 		old.Hash = files[s.Version]
-		if _, ok := mapsByVersion[s.Version]; !ok && s.Version < version && h.Gate.State(old).Withheld == "" {
+		if _, ok := mapsByVersion[s.Version]; !ok && s.Version < version && h.Gate.Allows(old, meeting.FormPages) {
 			if mapsByVersion[s.Version], err = h.positionMap(ctx, caller, file, old.Hash); err != nil {
 				return nil, err
 			}
@@ -328,7 +328,7 @@ const (
 // rotatePages creates a new document that is a copy with rotated pages. Annotations remain on the original document and
 // are not copied.
 func (h *DocumentHandler) rotatePages(r httpx.Request) (out protocol.UploadResponse, err error) {
-	source, err := h.openToShow(r, gate.FormExact)
+	source, err := h.openToShow(r, meeting.FormExact)
 	if err != nil {
 		return out, err
 	}

@@ -77,7 +77,7 @@ func recipientOf(caller httpx.Caller) gate.Recipient {
 }
 
 // fileRequest asks for the file in the URL path, for the caller's device.
-func fileRequest(r httpx.Request, form gate.Form) gate.Request {
+func fileRequest(r httpx.Request, form meeting.FileForm) gate.Request {
 	return gate.Request{
 		FileRef: protocol.FileRef{
 			Meeting: r.PathValue("meeting"),
@@ -87,17 +87,17 @@ func fileRequest(r httpx.Request, form gate.Form) gate.Request {
 		},
 		To:                 recipientOf(r.Caller),
 		Form:               form,
-		LacksHandlingParam: form != gate.FormExact && r.Query(protocol.HandlingParam) != "1",
+		LacksHandlingParam: form != meeting.FormExact && r.Query(protocol.HandlingParam) != "1",
 	}
 }
 
 // openToShow opens the file in the URL path for an answer that stays in the app.
-func (h *DocumentHandler) openToShow(r httpx.Request, form gate.Form) (gate.File, error) {
+func (h *DocumentHandler) openToShow(r httpx.Request, form meeting.FileForm) (gate.File, error) {
 	return h.Gate.Open(r.Context(), fileRequest(r, form))
 }
 
 // openToSave opens the file in the URL path for an answer that becomes a file on the device.
-func (h *DocumentHandler) openToSave(r httpx.Request, form gate.Form) (gate.File, error) {
+func (h *DocumentHandler) openToSave(r httpx.Request, form meeting.FileForm) (gate.File, error) {
 	request := fileRequest(r, form)
 	request.IsSaved = true
 	return h.Gate.Open(r.Context(), request)
@@ -105,7 +105,7 @@ func (h *DocumentHandler) openToSave(r httpx.Request, form gate.Form) (gate.File
 
 // openForPositions opens a file of which the caller's device gets no content.
 func (h *DocumentHandler) openForPositions(ctx context.Context, caller httpx.Caller, ref protocol.FileRef) (gate.File, error) {
-	return h.Gate.Open(ctx, gate.Request{FileRef: ref, To: gate.Recipient{Person: caller.Person}, Form: gate.FormPages})
+	return h.Gate.Open(ctx, gate.Request{FileRef: ref, To: gate.Recipient{Person: caller.Person}, Form: meeting.FormPages})
 }
 
 // positionMap returns the map from another version of a document, with this hash, in the same place.
@@ -134,7 +134,7 @@ func setImmutableCacheHeaders(r httpx.Request) {
 }
 
 func (h *DocumentHandler) serveDocumentFile(r httpx.Request) error {
-	request := fileRequest(r, gate.FormCopy)
+	request := fileRequest(r, meeting.FormCopy)
 	request.IsSaved = !r.URL.Query().Has(protocol.PrefetchParam) || r.Query("signature") != ""
 	file, err := h.Gate.Open(r.Context(), request)
 	if err != nil {
@@ -167,8 +167,6 @@ func (h *DocumentHandler) sendSignedVersion(r httpx.Request, file gate.File) err
 	switch {
 	case err != nil:
 		return err
-	case file.IsWatermarked(): // it could not have a watermark
-		return httpx.ErrNotAllowed
 	case number < 1 || number > len(signatures) || signatures[number-1].SignedBytes == 0:
 		return httpx.ErrNotFound
 	}
@@ -190,7 +188,7 @@ func (h *DocumentHandler) sendSignedVersion(r httpx.Request, file gate.File) err
 // serveOriginalFile sends the office file that a document was converted from. It may contain hidden content such as
 // deleted text, so only people who prepare meetings may get it.
 func (h *DocumentHandler) serveOriginalFile(r httpx.Request) error {
-	file, err := h.openToSave(r, gate.FormExact)
+	file, err := h.openToSave(r, meeting.FormExact)
 	if err != nil {
 		return err
 	}
@@ -216,7 +214,7 @@ func sendFile(r httpx.Request, f *document.File, contentType, disposition, name 
 }
 
 func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.DocumentInfo, err error) {
-	file, err := h.openToShow(r, gate.FormPages)
+	file, err := h.openToShow(r, meeting.FormPages)
 	if err != nil {
 		return out, err
 	}
@@ -303,7 +301,7 @@ func toProtocolTimestamp(s document.Signature) protocol.Timestamp {
 }
 
 func (h *DocumentHandler) servePageImage(r httpx.Request) error {
-	file, page, err := h.openPage(r, gate.FormPages)
+	file, page, err := h.openPage(r, meeting.FormPages)
 	if err != nil {
 		return err
 	}
@@ -318,7 +316,7 @@ func (h *DocumentHandler) servePageImage(r httpx.Request) error {
 }
 
 func (h *DocumentHandler) servePageTile(r httpx.Request) error {
-	file, page, err := h.openPage(r, gate.FormPages)
+	file, page, err := h.openPage(r, meeting.FormPages)
 	if err != nil {
 		return err
 	}
@@ -352,7 +350,7 @@ func sendImage(r httpx.Request, img document.RenderedImage, err error) error {
 }
 
 func (h *DocumentHandler) serveRecognition(r httpx.Request) (out protocol.Recognition, err error) {
-	file, err := h.openToShow(r, gate.FormPages)
+	file, err := h.openToShow(r, meeting.FormPages)
 	if err != nil {
 		return out, err
 	}
@@ -376,7 +374,7 @@ func (h *DocumentHandler) serveRecognition(r httpx.Request) (out protocol.Recogn
 	return out, nil
 }
 
-func (h *DocumentHandler) openPage(r httpx.Request, form gate.Form) (file gate.File, page int, err error) {
+func (h *DocumentHandler) openPage(r httpx.Request, form meeting.FileForm) (file gate.File, page int, err error) {
 	if file, err = h.openToShow(r, form); err != nil {
 		return file, 0, err
 	}
@@ -405,7 +403,7 @@ const comparisonTimeout = 10 * time.Second
 // servePositionMap returns the data that converts positions in one version of a document to positions in the version
 // that the URL path identifies.
 func (h *DocumentHandler) servePositionMap(r httpx.Request) (out reanchor.Map, err error) {
-	request := fileRequest(r, gate.FormPages)
+	request := fileRequest(r, meeting.FormPages)
 	if _, err := h.Gate.Open(r.Context(), request); err != nil {
 		return out, err
 	}
@@ -416,7 +414,7 @@ func (h *DocumentHandler) servePositionMap(r httpx.Request) (out reanchor.Map, e
 
 // serveChanges quotes both versions, so the caller must be allowed to get the text of both.
 func (h *DocumentHandler) serveChanges(r httpx.Request) (out protocol.Changes, err error) {
-	request := fileRequest(r, gate.FormExact)
+	request := fileRequest(r, meeting.FormExact)
 	file, err := h.Gate.Open(r.Context(), request)
 	if err != nil {
 		return out, err

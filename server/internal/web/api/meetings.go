@@ -87,7 +87,7 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	for _, list := range [][]protocol.MeetingSummary{out.Meetings, out.NonMeetings, out.Received} {
 		for i, m := range list {
 			list[i].Official = slices.DeleteFunc(m.Official, func(n protocol.OfficialNotice) bool {
-				return h.Gate.State(protocol.FileRef{Hash: n.Hash}).IsErased()
+				return !h.Gate.Allows(protocol.FileRef{Hash: n.Hash}, meeting.FormReference)
 			})
 		}
 	}

@@ -132,10 +132,10 @@ func (f *notedFiles) Access(ctx context.Context, item meeting.ItemID, hash strin
 	request := gate.Request{
 		FileRef: protocol.FileRef{Meeting: f.request.PathValue("meeting"), Item: item, Hash: hash},
 		To:      recipientOf(f.request.Caller),
-		Form:    gate.FormCopy,
+		Form:    meeting.FormCopy,
 		IsSaved: true,
 	}
-	isQuoted := f.Gate.State(request.FileRef).IsOrdinary()
+	isQuoted := f.Gate.Allows(request.FileRef, meeting.FormExact)
 	if !isQuoted {
 		request.To.Device = protocol.Device{} // only the notes are written
 	}

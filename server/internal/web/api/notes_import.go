@@ -9,15 +9,15 @@ import (
 
 	"phonghop/server/internal/admission"
 	"phonghop/server/internal/files/document"
-	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
 // readAnnotatedCopy returns the marks of an annotated copy as strokes. It stores nothing: the client adds them to the
 // person's notes, with the commands that it uses for its own strokes. See [H22d].
 func (h *DocumentHandler) readAnnotatedCopy(r httpx.Request) (out protocol.ImportedNotes, err error) {
-	file, err := h.openToShow(r, gate.FormExact)
+	file, err := h.openToShow(r, meeting.FormExact)
 	if err != nil {
 		return out, err
 	}

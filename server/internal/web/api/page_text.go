@@ -5,8 +5,8 @@ import (
 	"strconv"
 
 	"phonghop/server/internal/files/document"
-	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -20,7 +20,7 @@ func (h *DocumentHandler) registerPageText(r *httpx.Router) {
 }
 
 func (h *DocumentHandler) servePageText(r httpx.Request) error {
-	file, page, err := h.openPage(r, gate.FormExact)
+	file, page, err := h.openPage(r, meeting.FormExact)
 	if err != nil {
 		return err
 	}
@@ -45,7 +45,7 @@ func (h *DocumentHandler) servePageText(r httpx.Request) error {
 
 // serveTextRun sends a textrun.Run that starts at the page in the URL path.
 func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
-	file, first, err := h.openPage(r, gate.FormExact)
+	file, first, err := h.openPage(r, meeting.FormExact)
 	if err != nil {
 		return err
 	}

@@ -231,7 +231,7 @@ func statusOfRefusal(r meeting.Refusal) int {
 func HTTPStatusForCode(code string) int {
 	switch code {
 	case protocol.CodeNotAllowed, protocol.CodeAPIOwnerNotAllowed, protocol.CodeAccountProtected,
-		protocol.CodeConfidential, protocol.CodeHandlingNotConfirmed, string(meeting.Recalled), string(meeting.HeldAfterRestore),
+		string(meeting.Confidential), protocol.CodeHandlingNotConfirmed, string(meeting.Recalled), string(meeting.HeldAfterRestore),
 		string(meeting.ConfidentialElsewhere), string(meeting.NeedsIndependentLAN):
 		return http.StatusForbidden
 	case protocol.CodeNotFound, protocol.CodeSigningExpired, string(document.CodeNotFound), string(document.CodeNoSuchPage):

@@ -143,7 +143,11 @@ func (s *EventSource) derive(id string, before, after meeting.State, e meeting.E
 func (s *EventSource) publicDocument(state meeting.State, item meeting.ItemID, id meeting.DocumentID) (meeting.Document, bool) {
 	d, exists := state.Contents[item].Document(id)
 	listed, isListed := state.Items[item]
-	return d, exists && isListed && !listed.Restricted && !d.Handling.IsConfidential() && !s.Gate.IsConfidential(d.LatestVersion().Hash)
+	hash := d.LatestVersion().Hash
+
+	// The state is that of the event's time, and the gate has the present one.
+	mayExport := state.FileState(item, hash).Allows(meeting.FormExact) && s.Gate.MayExport(hash)
+	return d, exists && isListed && !listed.Restricted && mayExport
 }
 
 // TestEvent implements webhook.Source.

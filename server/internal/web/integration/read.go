@@ -289,7 +289,7 @@ func issuedDocuments(id string, s meeting.State) []IssuedDocument {
 	return out
 }
 
-// Documents returns the documents of a meeting's agenda that are not confidential, and its issued official documents.
+// Documents returns the documents of a meeting's agenda that are neither confidential nor erased, and its issued official documents.
 func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string) (DocumentList, error) {
 	m, err := s.visibleState(ctx, caller, id)
 	if err != nil {
@@ -299,7 +299,7 @@ func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string
 	out := DocumentList{Documents: []Document{}, Issued: issuedDocuments(id, m.State)}
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
-			if !s.Gate.IsConfidential(d.LatestVersion().Hash) {
+			if s.Gate.MayExport(d.LatestVersion().Hash) {
 				out.Documents = append(out.Documents, m.document(item, d))
 			}
 		}
@@ -316,7 +316,7 @@ func (s *Service) File(ctx context.Context, caller apikey.Caller, id, hash strin
 	}
 
 	for _, d := range list.Issued {
-		if d.File.SHA256 == hash && !s.Gate.IsConfidential(hash) {
+		if d.File.SHA256 == hash && s.Gate.MayExport(hash) {
 			return d.File, nil
 		}
 	}

@@ -194,7 +194,7 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 		item := agendaRow{ID: string(i), Number: state.ItemNumber(i), Title: state.ItemDetails(i).Title, Hidden: !known}
 		for _, d := range content.Documents {
 			v := d.LatestVersion()
-			if v.Hash != "" && !h.Gate.State(protocol.FileRef{Meeting: id, Item: i, Hash: v.Hash}).IsWithdrawn() {
+			if v.Hash != "" && h.Gate.Allows(protocol.FileRef{Meeting: id, Item: i, Hash: v.Hash}, meeting.FormEntry) {
 				item.Documents = append(item.Documents, documentRow{Hash: v.Hash, Title: d.Title, Pages: v.Pages})
 			}
 		}
@@ -242,7 +242,7 @@ func (h *Handler) showPage(r *http.Request, data *documentPageData, d meeting.Do
 	file, err := h.Gate.Open(r.Context(), gate.Request{ // the request for the image is the delivery
 		FileRef: protocol.FileRef{Meeting: data.ID, Item: meeting.ItemID(data.Item), Hash: v.Hash},
 		To:      gate.Recipient{Person: roster.Person{ID: data.Person}},
-		Form:    gate.FormPages,
+		Form:    meeting.FormPages,
 	})
 
 	data.Rules = file.Rules

@@ -329,7 +329,7 @@ func (s Sources) updateRows() (out []Row) {
 			row.Kind = ReadVersion
 		}
 
-		if row.Title != "" && !e.Document.File.IsWithdrawn() { // an item has no title outside its audience
+		if row.Title != "" && e.Document.File.Allows(meeting.FormEntry) { // an item has no title outside its audience
 			out = append(out, row)
 		}
 	}

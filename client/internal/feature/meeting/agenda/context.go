@@ -101,12 +101,12 @@ func (c MeetingContext) Status() Status {
 		for _, d := range content.Documents {
 			hash := d.LatestVersion().Hash
 			state := c.FileState(item, hash)
-			if !state.MayBeStored() {
+			if !state.Allows(meeting.FormStored) {
 				continue
 			}
 
 			progress, isPrefetched := c.View.DownloadProgressByHash[hash]
-			if isPrefetched || (!c.State.Purpose.IsShelf() && state.IsOrdinary()) {
+			if isPrefetched || (!c.State.Purpose.IsShelf() && state.Allows(meeting.FormExact)) {
 				st.TotalDocuments++
 			}
 			if progress.IsComplete() {

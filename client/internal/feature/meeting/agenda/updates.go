@@ -275,7 +275,7 @@ func (c MeetingContext) startedDocuments() (out []ReadingListEntry) {
 				continue
 			}
 
-			if row := c.BuildDocumentRow(id, d); row.HasOpenedLatest() && !row.isReadToEnd() && !row.File.IsWithdrawn() {
+			if row := c.BuildDocumentRow(id, d); row.HasOpenedLatest() && !row.isReadToEnd() && row.File.Allows(meeting.FormEntry) {
 				e := c.newReadingListEntry(id, numbers)
 				e.Document = row
 				e.ChangedAt = position.At

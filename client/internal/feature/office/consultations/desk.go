@@ -130,7 +130,7 @@ func (d Desk) CreateForItem(subject meeting.Subject, done func(id string, err er
 
 		var errs error
 		for _, doc := range v.Meetings[subject.Meeting].Contents[subject.Item].Documents {
-			if v.FileStatesIn(subject.Meeting)(subject.Item, doc.LatestVersion().Hash).IsOrdinary() {
+			if v.FileStatesIn(subject.Meeting)(subject.Item, doc.LatestVersion().Hash).Allows(meeting.FormExact) {
 				errs = errors.Join(errs, s.Send(ctx, session.Command(id, doc.AttachCopy(meeting.ConsultationItem, doc.ID)), nil))
 			}
 		}

@@ -160,9 +160,9 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document)
 
 	shown, _ := d.Version(p.Position.Place.Version)
-	state := c.FileState(p.Position.Item, shown.Hash)
-	out.IsDocumentWithheld = state.Withheld == meeting.ConfidentialElsewhere || state.Withheld == meeting.HeldAfterRestore
-	if ok && state.Withheld == "" {
+	refusal := c.FileState(p.Position.Item, shown.Hash).Refusal(meeting.FormPages)
+	out.IsDocumentWithheld = refusal == meeting.ConfidentialElsewhere || refusal == meeting.HeldAfterRestore
+	if ok && refusal == "" {
 		out.Document = c.BuildDocumentRow(p.Position.Item, d)
 		out.DocumentHash = shown.Hash
 		out.Page = p.Position.Place.Page

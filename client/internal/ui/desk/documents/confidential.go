@@ -60,7 +60,7 @@ func (d *Section) handlingMenu(doc agenda.DocumentRow) []widget.MenuItem {
 			return d.meeting.Submit(meeting.SetDocumentHandling{Item: doc.Item, Document: doc.ID, Handling: rules})
 		})
 	}}}
-	if !doc.File.IsOrdinary() {
+	if !doc.File.Allows(meeting.FormExact) {
 		menu = append(menu, widget.MenuItem{Icon: icons.Monitor, Label: i18n.T("handling.deliveries"), Run: func() {
 			pages.OpenDeliveries(d.meeting.ID, doc.Item, doc.ID, doc.Title)
 		}})

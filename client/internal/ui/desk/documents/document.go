@@ -36,12 +36,9 @@ func documentDetailsText(doc agenda.DocumentRow) string {
 	if doc.AddedAfterClose {
 		after = i18n.T("agenda.afterwards")
 	}
-	if doc.File.IsErased() {
-		after = i18n.T("erase.chip")
-	}
 
 	return i18n.JoinWithDots(
-		display.ConfidentialLabel(doc),
+		display.FileStateLabel(doc),
 		after,
 		doc.Kind,
 		i18n.T("desk.pages_size", i18n.FormatNumber(doc.PageCount), i18n.FormatFileSize(doc.SizeBytes)),
@@ -152,16 +149,16 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 	}
 
 	v := d.meeting.View
-	isOpenToAll := doc.File.IsOrdinary()
+	hasExactFile := doc.File.Allows(meeting.FormExact)
 	mayChange := v.CanEdit || (v.CanAttachDocuments && doc.AddedAfterClose)
 	add(true, icons.BookOpen, i18n.T("chair.read"), func() {
 		d.env.Shell.Go(route.ItemDocument{Meeting: d.meeting.ID, Item: item, Document: id})
 	})
 	add(v.CanEdit, icons.Upload, i18n.T("desk.replace"), func() { d.pickNewVersion(item, doc) })
 	add(mayChange, icons.Pencil, i18n.T("desk.rename"), func() { d.renameDocument(item, doc) })
-	add(v.CanEdit && isOpenToAll, icons.RotateCw, i18n.T("desk.turn"), func() { d.openRotateForm(item, doc) })
+	add(v.CanEdit && hasExactFile, icons.RotateCw, i18n.T("desk.turn"), func() { d.openRotateForm(item, doc) })
 
-	offersOriginal := v.CanEdit && isOpenToAll && desk.IsConvertible(doc.FileName)
+	offersOriginal := v.CanEdit && hasExactFile && desk.IsConvertible(doc.FileName)
 	format := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))
 	add(offersOriginal, icons.Download, i18n.T("desk.original", format), func() { d.downloadOriginalFile(item, doc) })
 

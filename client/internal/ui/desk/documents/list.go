@@ -71,11 +71,8 @@ func ParseRowID(id string) (meeting.ItemID, meeting.DocumentID) {
 
 // stateCell returns the most important unusual fact about a document.
 func (d *Section) stateCell(item meeting.ItemID, doc agenda.DocumentRow) table.Cell {
-	switch {
-	case doc.File.IsErased():
-		return table.ChipCell(i18n.T("erase.chip"), widget.ChipNeutral)
-	case display.ConfidentialLabel(doc) != "":
-		return table.ChipCell(display.ConfidentialLabel(doc), widget.ChipNeutral)
+	if label := display.FileStateLabel(doc); label != "" {
+		return table.ChipCell(label, widget.ChipNeutral)
 	}
 
 	var signatures []protocol.Signature

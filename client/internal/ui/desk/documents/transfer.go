@@ -15,7 +15,7 @@ import (
 
 func (d *Section) mayTransfer(doc agenda.DocumentRow) bool {
 	v := d.meeting.View
-	return v.CanEdit && v.Phase == meeting.Draft && !doc.Handling.IsConfidential() && len(v.Items) > 1
+	return v.CanEdit && v.Phase == meeting.Draft && doc.File.Allows(meeting.FormExact) && len(v.Items) > 1
 }
 
 // chooseOtherItem opens the list of the items to which a document can be moved.

@@ -136,7 +136,7 @@ func TestRemovedDocumentIsListedUntilItsRulesAreLifted(t *testing.T) {
 		w.Tap(i18n.T("handling.lift"))
 		w.Tap(i18n.T("handling.lift"))
 		w.ExpectText(i18n.T("handling.removed_none"))
-		apptest.ExpectEqual(r, "whether the file is confidential", r.Services().Gate.IsConfidential(file.Hash), false)
+		apptest.ExpectEqual(r, "whether the file is confidential", r.Services().Registry.FileRecords().IsConfidential(file.Hash), false)
 	})
 }
 

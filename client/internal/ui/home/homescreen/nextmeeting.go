@@ -76,7 +76,7 @@ func loadNextMeeting(env shell.Env, row agenda.MeetingRow, priority []agenda.Rea
 		}
 	}
 
-	for _, d := range slices.DeleteFunc(documents, func(d agenda.DocumentRow) bool { return d.File.IsWithdrawn() }) {
+	for _, d := range slices.DeleteFunc(documents, func(d agenda.DocumentRow) bool { return !d.File.Allows(meeting.FormEntry) }) {
 		if !isRestricted[d.Item] {
 			out.addCovers(d)
 		}
@@ -92,7 +92,7 @@ func loadNextMeeting(env shell.Env, row agenda.MeetingRow, priority []agenda.Rea
 func (m *nextMeeting) addCovers(documents ...agenda.DocumentRow) {
 	for _, d := range documents {
 		isAdded := slices.ContainsFunc(m.Covers, func(c agenda.DocumentRow) bool { return c.Item == d.Item && c.ID == d.ID })
-		if len(m.Covers) < maxCovers && !isAdded && !d.File.IsWithdrawn() {
+		if len(m.Covers) < maxCovers && !isAdded && d.File.Allows(meeting.FormEntry) {
 			m.Covers = append(m.Covers, withoutProgress(d))
 		}
 	}

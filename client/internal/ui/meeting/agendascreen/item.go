@@ -125,7 +125,7 @@ func (v *Page) buildDocuments(i agenda.ItemRow) []fyne.CanvasObject {
 
 // documentCaption returns the text below a cover.
 func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
-	facts := []string{i18n.N("agenda.pages", d.PageCount), display.ConfidentialLabel(d)}
+	facts := []string{i18n.N("agenda.pages", d.PageCount), display.FileStateLabel(d)}
 	if d.AddedAfterClose {
 		facts = append(facts, i18n.T("agenda.afterwards"))
 	}
@@ -133,7 +133,7 @@ func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
 	switch {
 	case d.File.IsErased():
 		facts = []string{i18n.T("erase.chip")}
-	case v.view.Status.ConnState.IsDisconnected() && d.File.MayBeStored() && !d.Progress.IsComplete():
+	case v.view.Status.ConnState.IsDisconnected() && d.File.Allows(meeting.FormStored) && !d.Progress.IsComplete():
 		facts = append(facts, i18n.T("agenda.not_on_device"))
 	case d.PresentedPage > 0:
 		facts = append(facts, i18n.T("agenda.presenting_now"))
@@ -144,7 +144,7 @@ func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
 	}
 
 	line := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(facts...), widget.StyleSecondary)}
-	if d.HasUnreadVersion() && !d.File.IsErased() {
+	if d.HasUnreadVersion() && d.File.Allows(meeting.FormPages) {
 		line = append(line, widget.NewChip(i18n.T("reading_list.version"), widget.ChipAccent))
 	}
 

@@ -91,7 +91,7 @@ func (c *Cache) NewWithCaption(
 		v.caption = widget.WithPadding(0, 4, caption) // a screen reader reads the caption
 	}
 
-	if !d.File.IsOrdinary() || !c.source.HasCover(meetingID, d.Item, d.Hash) {
+	if !d.File.Allows(meeting.FormExact) || !c.source.HasCover(meetingID, d.Item, d.Hash) {
 		return v
 	}
 

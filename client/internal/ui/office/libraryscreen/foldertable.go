@@ -109,14 +109,11 @@ func menuCell(actions []widget.MenuItem) table.Cell {
 
 // documentState is empty for an ordinary document.
 func documentState(d agenda.DocumentRow, shouldBeOnDevice bool) string {
-	switch label := display.ConfidentialLabel(d); {
-	case d.File.IsErased():
-		return i18n.T("erase.chip")
-	case label == "" && shouldBeOnDevice && !d.Progress.IsComplete():
+	label := display.FileStateLabel(d)
+	if label == "" && shouldBeOnDevice && !d.Progress.IsComplete() {
 		return i18n.T("agenda.not_on_device")
-	default:
-		return label
 	}
+	return label
 }
 
 func (v *folderPage) document(rowID string) (agenda.DocumentRow, bool) {

@@ -41,7 +41,7 @@ func chooseDocument(env shell.Env, meetingID string, open func(agenda.Position))
 	var items []widget.MenuItem
 	for _, item := range env.Agenda.Meeting(meetingID).Items {
 		for _, d := range item.Documents {
-			if d.File.IsWithdrawn() {
+			if !d.File.Allows(meeting.FormEntry) {
 				continue
 			}
 			label := display.JoinWithDots(display.ItemLabel(item.Number), d.Title)

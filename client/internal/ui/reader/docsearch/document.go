@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -72,7 +73,7 @@ func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) e
 
 func searchPages(ctx context.Context, doc display.Document, v reader.View, query text.Query) (out reader.SearchView) {
 	var hits []reader.SearchHit
-	unread := reader.UnsearchableDocument{Title: v.Document.Title, IsConfidential: v.Document.File.Handling.IsConfidential()}
+	unread := reader.UnsearchableDocument{Title: v.Document.Title, IsConfidential: !v.Document.File.Allows(meeting.FormExact)}
 	at := v.Position
 	for at.Place.Page = 1; at.Place.Page <= doc.Pages() && len(hits) <= reader.MaxSearchHits && ctx.Err() == nil; at.Place.Page++ {
 		t, err := doc.Text(ctx, at.Place.Page)

@@ -20,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -226,7 +227,7 @@ func (p *changePanel) messages() (out []string) {
 	s := p.state
 	r := p.state.Result
 	switch {
-	case s.FailureCode == protocol.CodeConfidential:
+	case s.FailureCode == string(meeting.Confidential):
 		return []string{i18n.T("changes.confidential")}
 	case s.FailureCode != "":
 		return []string{i18n.Refusal(s.FailureCode)}

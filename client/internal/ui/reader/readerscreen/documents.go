@@ -21,7 +21,7 @@ func (m *documentMenu) items(item meeting.ItemID) (items []widget.MenuItem) {
 	for _, i := range m.env.Agenda.Meeting(m.meetingID).Items {
 		for _, d := range i.Documents {
 			_, isRecent := m.recent.viewport(m.meetingID, meeting.LayerID{Item: i.ID, Document: d.ID})
-			if d.File.IsWithdrawn() || (i.ID != item && !isRecent) {
+			if !d.File.Allows(meeting.FormEntry) || (i.ID != item && !isRecent) {
 				continue
 			}
 

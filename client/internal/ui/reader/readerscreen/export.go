@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -30,7 +31,7 @@ func (e *documentExporter) showSaveMenu() {
 }
 
 func (e *documentExporter) saveFileLabel() string {
-	if e.documents.rules().IsConfidential() {
+	if !e.documents.allows(meeting.FormExact) {
 		return i18n.T("handling.save_copy")
 	}
 	return i18n.T("ink.take_original")

@@ -67,7 +67,10 @@ func (l *documentLoader) current() display.Document { return l.doc }
 // hash returns the hash of the current document, or "" if there is none.
 func (l *documentLoader) hash() string { return l.loadedHash }
 
-func (l *documentLoader) rules() meeting.Handling { return l.loadedRules }
+// allows reports whether the rules under which the document was loaded allow a form.
+func (l *documentLoader) allows(form meeting.FileForm) bool {
+	return meeting.FileState{Handling: l.loadedRules}.Allows(form)
+}
 
 // err returns the last failure. It stays while the next attempt runs.
 func (l *documentLoader) err() error { return l.attempt.Err }
@@ -93,6 +96,6 @@ func (l *documentLoader) pageID() documentPageID {
 		documentHash:   l.loadedHash,
 		page:           page,
 		textReplaced:   l.doc.WasTextReplaced(page),
-		isConfidential: l.loadedRules.IsConfidential(),
+		isConfidential: !l.allows(meeting.FormExact),
 	}
 }

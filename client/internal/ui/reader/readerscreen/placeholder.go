@@ -29,7 +29,7 @@ func (p *pagePlaceholder) build() fyne.CanvasObject {
 	case v.Position.IsZero():
 		message = p.noDocumentMessage()
 	case v.Document.File.Withheld != "": // it opens by itself once the reason has ended
-		message = widget.EmptyState(icons.Lock, display.ConfidentialLabel(v.Document), i18n.Refusal(string(v.Document.File.Withheld)), nil)
+		message = widget.EmptyState(icons.Lock, display.FileStateLabel(v.Document), i18n.Refusal(string(v.Document.File.Withheld)), nil)
 	case err != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, p.retry).WithIcon(icons.RefreshCw)
 		message = widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(err), again)

@@ -18,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/reader/reflowview"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -218,7 +219,7 @@ func (r *Page) UpdateInPlace() bool {
 
 // showChangesOf opens the list of changes of the shown document d. It returns false if no such list can be shown.
 func (r *Page) showChangesOf(d agenda.DocumentRow) bool {
-	if !r.versions.hasVersions() || d.File.Handling.IsConfidential() || r.IsConsole() {
+	if !r.versions.hasVersions() || !d.File.Allows(meeting.FormExact) || r.IsConsole() {
 		return false
 	}
 	r.versions.openChanges()

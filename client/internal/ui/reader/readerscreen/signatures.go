@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
 
@@ -54,7 +55,7 @@ func (si *signatureInfo) panelContent() []fyne.CanvasObject {
 
 	all := si.documents.current().Signatures()
 	label := si.exporter.saveFileLabel()
-	if si.documents.rules().IsConfidential() || si.position.isIndependent() { // a watermarked copy has no signatures
+	if !si.documents.allows(meeting.FormExact) || si.position.isIndependent() { // a watermarked copy has no signatures
 		return pane.SignatureDetails(all, nil)
 	}
 	if slices.ContainsFunc(all, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {

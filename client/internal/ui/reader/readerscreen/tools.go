@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/meeting"
 )
 
 // toolsMenu builds the menu with everything that is not in the toolbar.
@@ -60,7 +61,6 @@ func (m *toolsMenu) items(l toolbarLayout) (items []widget.MenuItem) {
 	}
 	v := m.position.current()
 	isLoaded := m.documents.current() != nil
-	rules := m.documents.rules()
 	layers := m.ink.current()
 	isShort := !l.hasSearch
 
@@ -76,9 +76,9 @@ func (m *toolsMenu) items(l toolbarLayout) (items []widget.MenuItem) {
 		add(true, icons.NotebookPen, "ink.my_notes", func() { m.env.Shell.Go(route.Notes{Meeting: m.meetingID}) })
 		add(m.inkService.SpeakingNote(m.meetingID, v.Position.Item).IsOffered, icons.Mic, "summary.speaking_write",
 			func() { m.env.Shell.Go(route.SpeakingNote{Meeting: m.meetingID, Item: v.Position.Item}) })
-		add(isLoaded && !rules.NoDownload, icons.Download, "ink.save", m.exporter.showSaveMenu)
+		add(isLoaded && m.documents.allows(meeting.FormCopy), icons.Download, "ink.save", m.exporter.showSaveMenu)
 		add(
-			isLoaded && !v.IsReadOnly && !rules.IsConfidential(),
+			isLoaded && !v.IsReadOnly && m.documents.allows(meeting.FormExact),
 			icons.Upload,
 			"ink.import",
 			func() { importComments(m.shell, m.inkService, m.meetingID) },

@@ -4,6 +4,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/meeting"
 )
 
 // pageTurner turns pages, and continues with the item's next document after the last one.
@@ -42,7 +43,7 @@ func (t *pageTurner) nextDocument() agenda.DocumentRow {
 	}
 
 	for _, d := range v.ItemRow.Documents {
-		if isAfter && !d.File.IsWithdrawn() {
+		if isAfter && d.File.Allows(meeting.FormEntry) {
 			return d
 		}
 		isAfter = isAfter || d.ID == v.Document.ID
