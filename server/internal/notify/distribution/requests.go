@@ -95,9 +95,16 @@ func (s Service) requestsOf(ctx context.Context, id string) ([]request, error) {
 	return slices.DeleteFunc(all, func(r request) bool { return len(r.people) == 0 || !now.Before(r.expires) }), nil
 }
 
-// IsCurrent is the check for mailqueue.Service.CheckBeforeSending. It rejects the e-mail of a request unless the same
-// e-mail would be queued now. If only its text or address is outdated, queueRequests then queues a new one.
-func (s Service) IsCurrent(ctx context.Context, queued mailqueue.Email) (bool, error) {
+// IsCurrent is the check for mailqueue.Service.CheckBeforeSending. It rejects an e-mail with a file that the gate no longer lets
+// out ([A22]). It rejects the e-mail of a request unless the same e-mail would be queued now. If only its text or address is outdated,
+// queueRequests then queues a new one.
+func (s Service) IsCurrent(ctx context.Context, queued mailqueue.Email, attachments []mailqueue.Attachment) (bool, error) {
+	for _, file := range attachments {
+		if !s.Gate.MayExport(fmt.Sprintf("%x", sha256.Sum256(file.Data))) {
+			return false, nil
+		}
+	}
+
 	id := parseRequestID(queued.Metadata)
 	if id.RequestOf == "" {
 		return true, nil

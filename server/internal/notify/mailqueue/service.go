@@ -71,7 +71,7 @@ type Service struct {
 	// update and updateNeeded are the arguments of UpdateBeforeSending.
 	update       func(context.Context) (ok bool)
 	updateNeeded <-chan struct{}
-	isCurrent    func(context.Context, Email) (bool, error)
+	isCurrent    func(context.Context, Email, []Attachment) (bool, error)
 	onQueued     func(context.Context, Mailing)
 
 	saveMu sync.Mutex // orders calls of SaveSettings and Release
@@ -103,7 +103,7 @@ func New(c Config) *Service {
 		retryByEmail: map[emailKey]*retryState{},
 		update:       func(context.Context) bool { return true },
 		onQueued:     func(context.Context, Mailing) {},
-		isCurrent:    func(context.Context, Email) (bool, error) { return true, nil },
+		isCurrent:    func(context.Context, Email, []Attachment) (bool, error) { return true, nil },
 	}
 }
 
@@ -118,9 +118,9 @@ func (s *Service) UpdateBeforeSending(update func(context.Context) (ok bool), ne
 	s.updateNeeded = needed
 }
 
-// CheckBeforeSending makes the Job call isCurrent just before it sends an e-mail. If it returns false, the e-mail is dropped
-// with the state Replaced. After an error, the e-mail stays queued. Call CheckBeforeSending before Job.
-func (s *Service) CheckBeforeSending(isCurrent func(context.Context, Email) (bool, error)) {
+// CheckBeforeSending makes the Job call isCurrent just before it sends an e-mail with its attachments. If it returns false, the
+// e-mail is dropped with the state Replaced. After an error, the e-mail stays queued. Call CheckBeforeSending before Job.
+func (s *Service) CheckBeforeSending(isCurrent func(context.Context, Email, []Attachment) (bool, error)) {
 	s.isCurrent = isCurrent
 }
 
@@ -216,6 +216,13 @@ type dueEmail struct {
 	mailing  *Mailing
 	email    Email
 	attempts int
+}
+
+func (d dueEmail) attachments() []Attachment {
+	if d.email.NoAttachments {
+		return nil
+	}
+	return d.mailing.Attachments
 }
 
 // sendDueEmails sends the e-mails that are due and returns the delay until the next round.
@@ -320,7 +327,7 @@ func (s *Service) shouldSend(ctx context.Context, d dueEmail) (bool, error) {
 	if pending, err := s.Store.IsPending(ctx, d.mailingID, d.person); err != nil || !pending {
 		return false, err
 	}
-	if current, err := s.isCurrent(ctx, d.email); err != nil || current {
+	if current, err := s.isCurrent(ctx, d.email, d.attachments()); err != nil || current {
 		return err == nil, err
 	}
 
@@ -446,9 +453,7 @@ func (s *Service) buildMessage(d dueEmail) Message {
 		m.Text += "\n\nĐịa chỉ ứng dụng (mở trong mạng của cơ quan): " + s.RoomURL()
 	}
 
-	if !d.email.NoAttachments {
-		m.Attachments = d.mailing.Attachments
-	}
+	m.Attachments = d.attachments()
 
 	return m
 }
