@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 )
@@ -34,6 +35,20 @@ func (r *Room) ExecuteTask(person meeting.PersonID, cmd task.Command) error {
 		return err
 	}
 	return refusalOf(cmd.Kind(), result)
+}
+
+// AddPrivateStroke adds a stroke to a person's private notes.
+func (r *Room) AddPrivateStroke(meetingID string, person meeting.PersonID, cmd meeting.AddStroke) {
+	r.t.Helper()
+	_, err := r.services.Notes.Submit(context.Background(), privatenotes.Command{
+		NotebookID: privatenotes.NotebookID{Person: string(person), Meeting: meetingID},
+		Client:     "servertest",
+		Command:    rand.Text(),
+		Payload:    cmd,
+	})
+	if err != nil {
+		r.t.Fatal(err)
+	}
 }
 
 func newCommandKey(person meeting.PersonID) engine.CommandKey {

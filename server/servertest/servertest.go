@@ -89,6 +89,7 @@ type Room struct {
 	clocks
 	settings     reminder.Settings
 	officialDocs *officialdocs.Service
+	mailQueue    *mailqueue.Service
 }
 
 // IDs of the people in a new room, and their common PIN.
@@ -288,6 +289,7 @@ func (r *Room) Start() {
 
 	metrics := prometheus.NewRegistry()
 	mailQueue := r.newMailQueue()
+	r.mailQueue = mailQueue
 	ctx, cancel := context.WithCancel(context.Background())
 	mailings := distribution.Service{Registry: r.services.Registry, Gate: r.services.Gate, Mail: mailQueue}
 	mailQueue.CheckBeforeSending(mailings.IsCurrent)
@@ -505,6 +507,12 @@ func (r *Room) Stop() {
 
 // SetLogger makes the server log to log after the next Start.
 func (r *Room) SetLogger(log *slog.Logger) { r.deps.Logger = log }
+
+// SetMailServerDown makes SMTPServer refuse connections, or accept them again. The queued e-mails are tried at once.
+func (r *Room) SetMailServerDown(isDown bool) {
+	r.SMTPServer.Set(func(s *smtptest.Server) { s.RefusesConnections = isDown })
+	r.mailQueue.RetryNow()
+}
 
 // DropConnections resets all connections, as a network failure would.
 func (r *Room) DropConnections() { r.listener.resetAllConns() }

@@ -7,8 +7,11 @@ import (
 	"bytes"
 	"cmp"
 	"compress/gzip"
+	"compress/zlib"
 	"crypto/sha256"
+	"encoding/base64"
 	"encoding/hex"
+	"encoding/json"
 	"fmt"
 	"image"
 	_ "image/jpeg" // the formats of page images
@@ -17,6 +20,7 @@ import (
 	"net/http"
 	"net/url"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -31,11 +35,14 @@ import (
 var (
 	plantedWord       = regexp.MustCompile(`planted\d+x`)
 	convertedFileName = regexp.MustCompile(`planted\d+x \.docx`)
+	// base64Text matches an attachment of an e-mail.
+	base64Text = regexp.MustCompile(`(?:[A-Za-z0-9+/]{4}\r?\n?){8,}(?:[A-Za-z0-9+/=]{4})?`)
 )
 
-// plantedWordsIn returns the planted words in data, also those in a ZIP file and in gzip streams at any offset.
+// plantedWordsIn returns the planted words in data, also those in a ZIP file, in gzip streams at any offset, and in the streams of a
+// typeset PDF, whose text is UTF-16.
 func plantedWordsIn(data []byte) (words []string) {
-	for _, word := range plantedWord.FindAll(data, -1) {
+	for _, word := range plantedWord.FindAll(bytes.ReplaceAll(data, []byte{0}, nil), -1) {
 		words = append(words, string(word))
 	}
 
@@ -50,6 +57,10 @@ func plantedWordsIn(data []byte) (words []string) {
 		for _, f := range archive.File {
 			search(f.Open())
 		}
+	}
+
+	for _, stream := range bytes.Split(data, []byte("stream\n"))[1:] {
+		search(zlib.NewReader(bytes.NewReader(stream)))
 	}
 
 	gzipMagic := []byte{0x1f, 0x8b, 8}
@@ -98,11 +109,16 @@ func (s *simulation) fill(route protocol.Template, d *modelDocument, f *modelFil
 		"document": string(d.id),
 		"hash":     f.hash,
 		"person":   string(d.place.owner()),
+		"kind":     string(cmp.Or(d.official, minutes).Type),
 		"export":   cmp.Or(s.oldExport, "none"),
 		"$":        "",
 	}
 
-	segments := strings.Split(strings.TrimPrefix(route.Pattern(), "GET "), "/")
+	if route == protocol.Template(protocol.GetOfficialDraft) {
+		values["kind"] += ".pdf"
+	}
+
+	segments := strings.Split(strings.TrimPrefix(route.Pattern(), route.Method()+" "), "/")
 	for i, segment := range segments {
 		value, isKnown := values[strings.Trim(segment, "{}")]
 		switch {
@@ -117,6 +133,10 @@ func (s *simulation) fill(route protocol.Template, d *modelDocument, f *modelFil
 	}
 
 	parameters := map[string]string{"q": sharedWords, "library": "1", "handling": "1", "width": strconv.Itoa(protocol.WidthThumb)}
+	if d.official == letter {
+		parameters["key"] = letter.Key
+		parameters["page"] = "1"
+	}
 	if strings.Contains(route.Pattern(), "{hash}") {
 		parameters["from"] = d.versions[0].hash
 	}
@@ -144,10 +164,8 @@ func (s *simulation) checkRoutes() {
 			var showsWord []string
 			for _, route := range s.room.Routes() {
 				pattern := route.Template.Pattern()
-				// The text of a typeset PDF cannot be searched, and a public route without variables is the same for all rooms.
-				isTypeset := strings.Contains(route.Produces, "pdf") && !strings.Contains(pattern, "{hash}")
-				isStatic := route.Public && !strings.Contains(pattern, "{")
-				if route.Template.Method() != http.MethodGet || isTypeset || isStatic {
+				isStatic := route.Public && !strings.Contains(pattern, "{") // it is the same for all rooms
+				if route.Template.Method() != http.MethodGet || isStatic {
 					continue
 				}
 
@@ -171,6 +189,10 @@ func (s *simulation) checkRoutes() {
 					s.t.Errorf("%s lacks the ordinary file %s of %s", pattern, f, d)
 				}
 			}
+
+			if !s.isOrdinary(f) {
+				s.checkWritingRoutes(d, f, readsFile)
+			}
 		}
 	}
 
@@ -180,10 +202,12 @@ func (s *simulation) checkRoutes() {
 // routesThatMustShow proves that the search for words can find them, and that a file comes back after its rules have ended.
 func (s *simulation) routesThatMustShow(d *modelDocument, f *modelFile) (patterns []string) {
 	switch {
-	case !s.isListed(d) || !s.isOrdinary(f):
+	case !s.isListed(d) || !s.isOrdinary(f), d.official == letter: // checkRoute requires the picture of its page
 		return nil
 	case d.place == ownTask:
 		return []string{protocol.GetTaskFile.Pattern(), protocol.GetTaskPageText.Pattern()}
+	case d.official == minutes:
+		return []string{protocol.GetDocument.Pattern(), "GET /api/v1/meetings/{meeting}/files/{hash}"}
 	}
 
 	patterns = []string{protocol.GetDocument.Pattern(), protocol.GetDocumentInfo.Pattern(), protocol.GetTextRun.Pattern()}
@@ -193,8 +217,102 @@ func (s *simulation) routesThatMustShow(d *modelDocument, f *modelFile) (pattern
 	if f == d.latest() && slices.Contains(meetingItems, d.place) {
 		patterns = append(patterns, "GET /api/v1/meetings/{meeting}/files/{hash}")
 	}
+	if f == d.latest() && d.hasHighlight {
+		patterns = append(patterns, protocol.GetNoteSummary.Pattern())
+	}
 
 	return patterns
+}
+
+// readsFile reports whether a route that is not a GET works on a file of a meeting. It must refuse a protected file, so a request
+// changes nothing.
+func readsFile(pattern string) bool {
+	return strings.Contains(pattern, "{meeting}") && strings.Contains(pattern, "{hash}")
+}
+
+// checkWritingRoutes sends a file to the routes that are not a GET, and that meet a condition. A JSON body names the file in each field
+// for a hash.
+func (s *simulation) checkWritingRoutes(d *modelDocument, f *modelFile, condition func(pattern string) bool) {
+	for _, route := range s.room.Routes() {
+		pattern := route.Template.Pattern()
+		path := s.fill(route.Template, d, f)
+		if route.Template.Method() == http.MethodGet || path == "" || !condition(pattern) {
+			continue
+		}
+
+		person := d.place.owner()
+		if route.Scope != "" {
+			person = otherSystem
+		}
+
+		var body []byte
+		if route.Body != nil {
+			value := reflect.New(route.Body)
+			nameFile(value.Elem(), f.hash)
+
+			var err error
+			body, err = json.Marshal(value.Interface())
+			s.must(err)
+		}
+
+		response := s.send(person, route.Template.Method(), path, body)
+		s.searchForSecrets(pattern+" for "+f.String(), response.Body.Bytes())
+		if readsFile(pattern) && response.Code < http.StatusBadRequest {
+			s.t.Errorf("%s accepts the protected file %s", path, f)
+		}
+		if pattern == protocol.SignOut.Pattern() {
+			s.tokens[person] = s.room.SignIn(string(person))
+		}
+	}
+}
+
+// nameFile sets the fields of a request's body with which it gets as far as the file.
+func nameFile(body reflect.Value, hash string) {
+	if body.Kind() != reflect.Struct {
+		return
+	}
+
+	for field, value := range body.Fields() {
+		switch {
+		case !field.IsExported():
+		case value.Kind() == reflect.String && (field.Name == "Hash" || field.Name == "SHA256"):
+			value.SetString(hash)
+		case value.CanInt() && field.Name == "Version":
+			value.SetInt(1)
+		case value.CanInt() && field.Name == "Degrees":
+			value.SetInt(90)
+		default:
+			nameFile(value, hash)
+		}
+	}
+}
+
+// checkAllWritingRoutes searches the responses of the routes that may change the room, so it ends a run. It omits those that would end
+// a protection, or remove the people who send the requests.
+func (s *simulation) checkAllWritingRoutes() {
+	for _, d := range s.documents {
+		for _, f := range filter(d.versions, func(f *modelFile) bool { return s.isSecret(f.word) }) {
+			s.checkWritingRoutes(d, f, func(pattern string) bool {
+				return pattern != protocol.LiftRecall.Pattern() && pattern != protocol.RemovePerson.Pattern()
+			})
+		}
+	}
+}
+
+// checkEmails returns the planted words in the e-mails that have arrived since the last call.
+func (s *simulation) checkEmails() (words []string) {
+	messages := s.room.SMTPServer.Messages()
+	for _, m := range messages[s.searchedEmails:] {
+		content := fmt.Append(slices.Clone(m.Body), m.Header)
+		for _, encoded := range base64Text.FindAll(m.Body, -1) {
+			decoded, _ := base64.StdEncoding.DecodeString(string(encoded)) // other text may look like it
+			content = append(content, decoded...)
+		}
+		words = append(words, s.searchForSecrets("an e-mail to "+m.To, content)...)
+	}
+
+	s.searchedEmails = len(messages)
+	return words
 }
 
 // checkRoute returns the planted words in the response. allowed applies to the file that the path names, if any.
@@ -214,6 +332,11 @@ func (s *simulation) checkRoute(person meeting.PersonID, pattern, path string, a
 		s.t.Errorf("%s has no watermark", path)
 	}
 
+	isOwnText := strings.Contains(path, "key="+letter.Key)
+	if pattern == protocol.GetDraftPage.Pattern() && isOwnText && (response.Code == http.StatusOK) != (allowed == ordinary) {
+		s.t.Errorf("%s has the status %d for a file that is %s", path, response.Code, allowed)
+	}
+
 	if pattern == protocol.ReadAuditLog.Pattern() { // no rule covers the name of a file
 		body = convertedFileName.ReplaceAll(body, nil)
 	}
@@ -222,19 +345,39 @@ func (s *simulation) checkRoute(person meeting.PersonID, pattern, path string, a
 }
 
 func (s *simulation) checkExports() {
-	request := protocol.CreateExport.With(protocol.ExportRequest{Kind: protocol.ExportData})
-	for _, person := range []meeting.PersonID{servertest.Secretary, servertest.Delegate} {
-		file := s.send(person, http.MethodGet, protocol.DownloadExport.At(call(s, person, request).ID).Path, nil)
-		words := s.searchForSecrets("the export of the "+string(person), file.Body.Bytes())
-		for _, d := range s.documents {
-			isExported := s.isListed(d) && slices.Contains(meetingItems, d.place) && s.isOrdinary(d.latest())
-			if isExported && !slices.Contains(words, d.latest().word) {
-				s.t.Errorf("the export of the %s lacks %s", person, d)
-			}
+	data := protocol.ExportRequest{Kind: protocol.ExportData}
+	s.checkExport(servertest.Secretary, data)
+	s.checkExport(servertest.Delegate, data)
+	s.checkExport(servertest.Secretary, protocol.ExportRequest{Kind: protocol.ExportOffice})
+
+	dossier := protocol.Dossier{Office: "H26.12.34", Number: "07.VP", Retention: 1}
+	for _, id := range []string{"m1", "m2"} {
+		s.checkExport(servertest.Secretary, protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: id, Notes: true})
+		if s.isClosed[id] {
+			s.checkExport(servertest.Secretary, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: id, Dossier: dossier})
 		}
 	}
 
-	s.oldExport = call(s, servertest.Secretary, request).ID
+	s.oldExport = call(s, servertest.Secretary, protocol.CreateExport.With(data)).ID
+}
+
+// checkExport requires the words of the ordinary documents in an export, and no others.
+func (s *simulation) checkExport(person meeting.PersonID, request protocol.ExportRequest) {
+	id := call(s, person, protocol.CreateExport.With(request)).ID
+	file := s.send(person, http.MethodGet, protocol.DownloadExport.At(id).Path, nil)
+	name := fmt.Sprintf("the export %s %s of the %s", request.Kind, request.Meeting, person)
+	if file.Code != http.StatusOK {
+		s.t.Errorf("%s was not searched: %d %s", name, file.Code, file.Body)
+		return
+	}
+
+	words := s.searchForSecrets(name, file.Body.Bytes())
+	for _, d := range s.documents {
+		isInScope := slices.Contains(meetingItems, d.place) && (request.Meeting == "" || request.Meeting == d.place.Meeting)
+		if isInScope && s.isListed(d) && s.isOrdinary(d.latest()) && !slices.Contains(words, d.latest().word) {
+			s.t.Errorf("%s lacks %s", name, d)
+		}
+	}
 }
 
 // storedCopy is the clean or the watermarked copy of a file on a tablet.

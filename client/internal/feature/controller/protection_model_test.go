@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -19,12 +20,14 @@ type protectionModel struct {
 	hasEnded, isRemoved   map[place]bool
 }
 
-// place is an agenda item, a folder or a task: a FileRef without a hash.
+// place is an agenda item, a folder, a task or the official documents of a meeting: a FileRef without a hash.
 type place protocol.FileRef
 
 func (p place) String() string { return p.Meeting + "/" + string(p.Item) + string(p.Task) }
 
-func (p place) isItem() bool { return p.Task == "" && !meeting.IsShelfID(p.Meeting) }
+func (p place) isOfficial() bool { return p.Item == official.RouteItem }
+
+func (p place) isItem() bool { return p.Task == "" && !meeting.IsShelfID(p.Meeting) && !p.isOfficial() }
 
 func (p place) ref(f *modelFile) protocol.FileRef {
 	p.Hash = f.hash
@@ -35,6 +38,8 @@ func (p place) ref(f *modelFile) protocol.FileRef {
 type modelFile struct {
 	hash, word string
 	isErased   bool
+	// isIssued is true for the scan of an issued document, which cannot be erased.
+	isIssued bool
 }
 
 func (f *modelFile) String() string { return f.word + ":" + f.hash[:4] }
@@ -45,6 +50,10 @@ type modelDocument struct {
 	versions  []*modelFile
 	rules     meeting.Handling
 	isRemoved bool
+	// official is set for the scan or the own text of an official document.
+	official meeting.OfficialRef
+	// hasHighlight is true if the place's owner has marked the word in the latest version.
+	hasHighlight bool
 	// isAddedAfterClose is true if it may be removed although its meeting is closed.
 	isAddedAfterClose bool
 	// kept has the versions of a removed document that its rules still protect.

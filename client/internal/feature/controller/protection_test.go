@@ -27,7 +27,10 @@ import (
 	"phonghop/client/internal/feature/controller"
 	"phonghop/server/servertest"
 	"phonghop/shared/discovery"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
@@ -45,7 +48,8 @@ const (
 )
 
 // TestProtectionReachesEveryCopy takes random steps with a real server and real devices. Each upload has its own planted word. After
-// each step, the test compares every route and every device's storage with protectionModel. PHONGHOP_SEEDS sets the number of runs.
+// each step, the test compares the routes, the exports, the e-mails and every device's storage with protectionModel. PHONGHOP_SEEDS
+// sets the number of runs.
 func TestProtectionReachesEveryCopy(t *testing.T) { // [A20] [A22] [A23] [A24] [A25]
 	run := func(name string, seed uint64) {
 		t.Run(name, func(t *testing.T) { synctest.Test(t, func(t *testing.T) { newSimulation(t, seed).run() }) })
@@ -93,6 +97,25 @@ func TestLiftedFileIsStoredAlthoughACachedMeetingStillHasItsRules(t *testing.T) 
 	})
 }
 
+func TestQueuedEmailIsDroppedWhenItsAttachmentIsRecalled(t *testing.T) { // [A22]
+	synctest.Test(t, func(t *testing.T) {
+		s := newSimulation(t, 0)
+		d := s.attachDocument("upload", meetingItems[0], s.newUpload(false), meeting.Handling{})
+		s.close(d.place.Meeting)
+		s.switchMailServer()
+		s.issueMinutes(s.addOfficial(minutes, d.place.Meeting))
+
+		s.changeRules(d, meeting.Handling{Watermark: true, Recall: meeting.RecallNow})
+		s.switchMailServer()
+		s.checkRoutes()
+
+		status := call(s, servertest.Secretary, protocol.GetOfficialStatus.At(d.place.Meeting, string(official.Minutes)))
+		if len(status.Addressees) == 0 || slices.ContainsFunc(status.Addressees, func(a protocol.Addressee) bool { return a.Email != "" }) {
+			t.Errorf("the addressees are %+v, want some, and none with an e-mail", status.Addressees)
+		}
+	})
+}
+
 // The places of a simulation. The meetings are in session, and only the secretary sees the draft.
 var (
 	meetingItems = []place{{Meeting: "m1", Item: "a"}, {Meeting: "m1", Item: "b"}, {Meeting: "m2", Item: "a"}}
@@ -126,6 +149,9 @@ type simulation struct {
 	tokens map[meeting.PersonID]string
 	// oldExport is the ID of an export that the secretary requested before the last step.
 	oldExport string
+	// searchedEmails counts the e-mails that checkEmails has read.
+	searchedEmails   int
+	isMailServerDown bool
 }
 
 const otherSystem = "portal"
@@ -176,6 +202,7 @@ func newSimulation(t *testing.T, seed uint64) *simulation {
 	s.room.WithConverter = true
 	s.room.Stop()
 	s.room.Start()
+	s.room.AddOffice()
 	s.createPlaces()
 
 	for _, d := range s.tablets {
@@ -187,6 +214,7 @@ func newSimulation(t *testing.T, seed uint64) *simulation {
 		d.Device.SignInAs(d.person, servertest.PIN, false)
 	}
 
+	call(s, servertest.Secretary, protocol.SaveContact.With(roster.Contact{Mail: "delegate@hailam.gov.vn"}, servertest.Delegate))
 	account := protocol.ServiceAccountSettings{Name: "Cổng thông tin", Scopes: protocol.Scopes()}
 	call(s, servertest.Secretary, protocol.SaveServiceAccount.With(account, otherSystem))
 	s.tokens[otherSystem] = call(s, servertest.Secretary, protocol.IssueAPIKey.At(otherSystem)).Secret
@@ -354,6 +382,10 @@ var steps = []step{
 	{weight: 1, take: (*simulation).erase},
 	{weight: 2, take: (*simulation).end},
 	{weight: 1, take: (*simulation).restartServer},
+	{weight: 4, take: (*simulation).highlight},
+	{weight: 3, take: (*simulation).chooseOwnText},
+	{weight: 4, take: (*simulation).issue},
+	{weight: 2, take: (*simulation).switchMailServer},
 	{weight: 8, take: (*simulation).read, onlyOnTablet: true},
 	{weight: 6, take: (*simulation).restartTablets, onlyOnTablet: true},
 	{weight: 5, take: (*simulation).switchNetwork, onlyOnTablet: true},
@@ -384,6 +416,7 @@ func (s *simulation) run() {
 
 		s.settle()
 		s.checkTablets()
+		s.checkEmails()
 		if !kind.onlyOnTablet {
 			s.checkRoutes()
 		}
@@ -394,8 +427,12 @@ func (s *simulation) run() {
 		for _, d := range s.tablets {
 			d.setOffline(false)
 		}
+		if s.isMailServerDown {
+			s.switchMailServer()
+		}
 		s.settle()
 		s.checkTablets()
+		s.checkAllWritingRoutes()
 	}
 }
 
@@ -448,6 +485,7 @@ func (s *simulation) addFile(verb string, f *modelFile) {
 	}
 
 	d.versions = append(d.versions, f)
+	d.hasHighlight = false
 	s.log("%s as a version of %s", verb, d)
 	s.do(d.place, meeting.ReplaceDocument{Item: d.place.Item, Document: d.id, Hash: f.hash, Name: "a.pdf"})
 }
@@ -543,7 +581,7 @@ func (s *simulation) lift() {
 
 func (s *simulation) removeDocument() {
 	d := s.pickDocument(func(d *modelDocument) bool {
-		return s.isListed(d) && d.place != ownTask && (!s.isClosed[d.place.Meeting] || d.isAddedAfterClose)
+		return s.isListed(d) && d.place != ownTask && !d.place.isOfficial() && (!s.isClosed[d.place.Meeting] || d.isAddedAfterClose)
 	})
 	if d != nil {
 		s.log("remove %s", d)
@@ -581,7 +619,7 @@ func (s *simulation) erase() {
 		return
 	}
 
-	files := filter(s.files, func(f *modelFile) bool { return f.word == d.latest().word })
+	files := filter(s.files, func(f *modelFile) bool { return f.word == d.latest().word && !f.isIssued })
 	s.log("erase %s", files)
 	for _, f := range files {
 		call(s, servertest.Secretary, protocol.RequestErasure.With(protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 9}, f.hash))
@@ -616,10 +654,94 @@ func (s *simulation) restartServer() {
 	s.room.Start()
 }
 
+// highlight marks the word of a document, so that the summary of notes quotes it.
+func (s *simulation) highlight() {
+	d := s.pickDocument(func(d *modelDocument) bool {
+		return slices.Contains(meetingItems, d.place) && s.isListed(d) && s.isOrdinary(d.latest()) && !d.hasHighlight
+	})
+	if d == nil {
+		return
+	}
+
+	s.log("highlight the word in %s", d)
+	stroke := ink.Stroke{ID: fmt.Sprint("s", len(s.history)), Page: 1, Version: len(d.versions), Tool: ink.TextHighlight}
+	stroke.Ink, _ = ink.Box{MinX: 72, MinY: 72, MaxX: 172, MaxY: 84}.Pack()
+	s.room.AddPrivateStroke(d.place.Meeting, servertest.Secretary, meeting.AddStroke{Item: d.place.Item, Document: d.id, Stroke: stroke})
+	d.hasHighlight = true
+}
+
+// The official documents of a simulation. The minutes are issued with an upload as their scan, and the letter has one as its own text.
+var (
+	minutes = meeting.OfficialRef{Type: official.Minutes}
+	letter  = meeting.OfficialRef{Type: official.Letter, Key: "letter"}
+)
+
+// addOfficial adds an ordinary file to the model as a closed meeting's official document, or returns nil if there is none to add.
+func (s *simulation) addOfficial(ref meeting.OfficialRef, meetingID string) *modelDocument {
+	p := place{Meeting: meetingID, Item: official.RouteItem}
+	exists := slices.ContainsFunc(s.documents, func(d *modelDocument) bool { return d.place == p && d.official == ref })
+	files := filter(s.files, s.isOrdinary)
+	if exists || !s.isClosed[p.Meeting] || len(files) == 0 {
+		return nil
+	}
+
+	d := &modelDocument{place: p, id: meeting.DocumentID(ref.Type), official: ref, versions: []*modelFile{pick(s, files...)}}
+	s.documents = append(s.documents, d)
+	return d
+}
+
+func (s *simulation) chooseOwnText() {
+	d := s.addOfficial(letter, pick(s, meetingItems...).Meeting)
+	if d == nil {
+		return
+	}
+
+	s.log("choose the own text of %s", d)
+	settings := official.Settings{Subject: "Về kinh phí", Source: official.File{Hash: d.latest().hash}}
+	request := protocol.ConfigureDocument.With(protocol.ConfigureOfficial{Version: 1, Settings: settings}, d.place.Meeting, string(letter.Type))
+	call(s, servertest.Secretary, request.ForDocument(letter))
+}
+
+// issue issues the minutes, which queues e-mails that have the scan attached.
+func (s *simulation) issue() {
+	if d := s.addOfficial(minutes, pick(s, meetingItems...).Meeting); d != nil {
+		s.issueMinutes(d)
+	}
+}
+
+func (s *simulation) issueMinutes(d *modelDocument) {
+	s.log("issue %s", d)
+	path := []string{d.place.Meeting, string(minutes.Type)}
+	scan := d.latest()
+	scan.isIssued = true
+
+	submitted := call(s, servertest.Secretary, protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, path...)).Document.Latest()
+	call(s, servertest.Chair, protocol.ApproveDocument.With(protocol.OfficialFile{Version: 1, Hash: submitted.File.Hash}, path...))
+	call(s, servertest.Secretary, protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1}, path...))
+	call(s, servertest.Secretary, protocol.AttachScan.With(protocol.OfficialFile{Version: 1, Hash: scan.hash}, path...))
+	call(s, servertest.Secretary, protocol.IssueDocument.With(protocol.IssueOfficial{Version: 1, Hash: scan.hash}, path...))
+
+	s.settle()
+	if !slices.Contains(s.checkEmails(), scan.word) && !s.isMailServerDown {
+		s.t.Errorf("no e-mail has %s", d)
+	}
+}
+
+// switchMailServer stops the mail server, or starts it and waits for the queued e-mails.
+func (s *simulation) switchMailServer() {
+	s.isMailServerDown = !s.isMailServerDown
+	s.log("the mail server is down: %t", s.isMailServerDown)
+	s.room.SetMailServerDown(s.isMailServerDown)
+	s.settle()
+	s.checkEmails()
+}
+
 // read opens a document on a tablet, which then follows its meeting until the next restart.
 func (s *simulation) read() {
 	d := pick(s, s.tablets...)
-	doc := s.pickDocument(func(doc *modelDocument) bool { return s.isListed(doc) && doc.place.isVisibleTo(d.person) })
+	doc := s.pickDocument(func(doc *modelDocument) bool {
+		return s.isListed(doc) && doc.place.isVisibleTo(d.person) && doc.official != letter
+	})
 	if doc == nil {
 		return
 	}
