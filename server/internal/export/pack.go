@@ -237,17 +237,25 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, titl
 		}
 	}
 
-	section, err = p.join(ctx, file, pdfjoin.Part{Footer: footer})
+	section, err = p.join(ctx, file, pdfjoin.Part{Footer: footer}, source.Recheck)
 	return section, written, err
 }
 
-// join appends the pages of a file.
-func (p *packWriter) join(ctx context.Context, file string, part pdfjoin.Part) (pdfjoin.Section, error) {
+// join appends the pages of a file. It calls recheck just before they are sent, because preparing them can take minutes.
+func (p *packWriter) join(
+	ctx context.Context,
+	file string,
+	part pdfjoin.Part,
+	recheck func(context.Context) error,
+) (pdfjoin.Section, error) {
 	out := filepath.Join(p.folder, "fragment")
 	part.FirstObject = p.joined.NextObject()
 
 	fragment, err := p.Worker.WriteFragment(ctx, file, out, part)
 	if err != nil {
+		return pdfjoin.Section{}, err
+	}
+	if err := recheck(ctx); err != nil {
 		return pdfjoin.Section{}, err
 	}
 
@@ -265,7 +273,7 @@ func (p *packWriter) joinGenerated(ctx context.Context, pdf []byte, part pdfjoin
 	if err := os.WriteFile(file, pdf, 0o600); err != nil {
 		return pdfjoin.Section{}, err
 	}
-	return p.join(ctx, file, part)
+	return p.join(ctx, file, part, context.Cause)
 }
 
 // paperVotes lists the votes that have no result yet.
