@@ -3,6 +3,8 @@ package web_test
 import (
 	"bytes"
 	"errors"
+	"net/http"
+	"strings"
 	"testing"
 
 	"phonghop/server/internal/store/kvstore"
@@ -299,4 +301,31 @@ func TestMemberCannotCopyAFileThatIsHeldAfterARestore(t *testing.T) { // [E18] [
 
 	attach := meeting.AttachDocument{Item: "i", Document: "d", Hash: hash, Name: "a.pdf", Handling: meeting.Handling{Watermark: true}}
 	newSignedInDevice(t, r, servertest.Delegate).expectRefusal("m2", attach, 404, string(meeting.NotFound))
+}
+
+func TestOtherSystemLearnsThatAFileWasErased(t *testing.T) { // [H62]
+	secretary, _, _ := prepareMeeting(t, servertest.New(t))
+	hash := secretary.attachMarked(meeting.Handling{})
+	portal := newOtherSystem(secretary, "portal")
+	secretary.erase(hash, 1)
+
+	const base = "/api/v1/meetings/" + testMeetingID
+	portal.expectError("GET", base+"/files/"+hash, nil, http.StatusGone, string(meeting.DocumentErased))
+	if list := portal.fetchBody(base + "/documents"); strings.Contains(string(list), hash) {
+		t.Errorf("the list has the erased file: %s", list)
+	}
+}
+
+func TestPackOmitsAFileThatIsErasedWhileItIsCopied(t *testing.T) { // [H62]
+	r := servertest.New(t)
+	secretary, _, _ := prepareMeeting(t, r)
+	hash := secretary.attachMarked(meeting.Handling{})
+	secretary.connect().sendCommand(protocol.PrivateStream(testMeetingID), "n", privateStrokeCommand(t, "open", "d3", "mine", 1))
+
+	r.StopBackgroundJobs() // they would delete the stored file
+	r.BeforeAnnotate = func() { secretary.erase(hash, 1) }
+	_, status := secretary.export(protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: testMeetingID, Notes: true})
+	if len(status.Warnings) != 1 || status.Warnings[0].Code != protocol.WarningFileOmitted {
+		t.Errorf("warnings: %+v", status.Warnings)
+	}
 }

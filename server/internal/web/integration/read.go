@@ -291,6 +291,10 @@ func issuedDocuments(id string, s meeting.State) []IssuedDocument {
 
 // Documents returns the documents of a meeting's agenda that are neither confidential nor erased, and its issued official documents.
 func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string) (DocumentList, error) {
+	return s.documents(ctx, caller, id, s.Gate.MayExport)
+}
+
+func (s *Service) documents(ctx context.Context, caller apikey.Caller, id string, isListed func(hash string) bool) (DocumentList, error) {
 	m, err := s.visibleState(ctx, caller, id)
 	if err != nil {
 		return DocumentList{}, err
@@ -299,7 +303,7 @@ func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string
 	out := DocumentList{Documents: []Document{}, Issued: issuedDocuments(id, m.State)}
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
-			if s.Gate.MayExport(d.LatestVersion().Hash) {
+			if isListed(d.LatestVersion().Hash) {
 				out.Documents = append(out.Documents, m.document(item, d))
 			}
 		}
@@ -308,9 +312,12 @@ func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string
 	return out, nil
 }
 
-// File returns the file with the given hash, if Documents lists it.
+// File returns the file with the given hash, if Documents lists it, or did so until it was erased. The gate then gives
+// that reason ([H62]).
 func (s *Service) File(ctx context.Context, caller apikey.Caller, id, hash string) (File, error) {
-	list, err := s.Documents(ctx, caller, id)
+	list, err := s.documents(ctx, caller, id, func(hash string) bool {
+		return s.Gate.MayExport(hash) || !s.Gate.Allows(protocol.FileRef{Hash: hash}, meeting.FormReference)
+	})
 	if err != nil {
 		return File{}, err
 	}
