@@ -144,7 +144,7 @@ func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
 	}
 
 	line := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(facts...), widget.StyleSecondary)}
-	if d.HasUnreadVersion() && d.File.Allows(meeting.FormPages) {
+	if d.HasUnreadVersion() && d.File.Allows(meeting.FormEntry) {
 		line = append(line, widget.NewChip(i18n.T("reading_list.version"), widget.ChipAccent))
 	}
 
