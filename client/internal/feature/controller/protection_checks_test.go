@@ -257,10 +257,14 @@ func (s *simulation) checkWritingRoutes(d *modelDocument, f *modelFile, conditio
 
 		response := s.send(person, route.Template.Method(), path, body)
 		s.searchForSecrets(pattern+" for "+f.String(), response.Body.Bytes())
-		if readsFile(pattern) && response.Code < http.StatusBadRequest {
-			s.t.Errorf("%s accepts the protected file %s", path, f)
+		isRefused := slices.Contains([]int{http.StatusForbidden, http.StatusNotFound, http.StatusGone}, response.Code)
+		if readsFile(pattern) && !isRefused {
+			s.t.Errorf("%s has the status %d for the protected file %s", path, response.Code, f)
 		}
-		if pattern == protocol.SignOut.Pattern() {
+		if !route.Public && strings.Contains(response.Body.String(), protocol.CodeSignInRequired) {
+			s.t.Fatalf("%s was not searched: %s", pattern, response.Body)
+		}
+		if !readsFile(pattern) && person != otherSystem { // the route may have ended the session
 			s.tokens[person] = s.room.SignIn(string(person))
 		}
 	}
@@ -288,7 +292,7 @@ func nameFile(body reflect.Value, hash string) {
 }
 
 // checkAllWritingRoutes searches the responses of the routes that may change the room, so it ends a run. It omits those that would end
-// a protection, or remove the people who send the requests.
+// a protection, or remove the person who sends the requests.
 func (s *simulation) checkAllWritingRoutes() {
 	for _, d := range s.documents {
 		for _, f := range filter(d.versions, func(f *modelFile) bool { return s.isSecret(f.word) }) {

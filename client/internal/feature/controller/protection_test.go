@@ -104,14 +104,21 @@ func TestQueuedEmailIsDroppedWhenItsAttachmentIsRecalled(t *testing.T) { // [A22
 		s.close(d.place.Meeting)
 		s.switchMailServer()
 		s.issueMinutes(s.addOfficial(minutes, d.place.Meeting))
+		emailStates := func() (states string) {
+			for _, a := range call(s, servertest.Secretary, protocol.GetOfficialStatus.At("m1", string(minutes.Type))).Addressees {
+				states += a.Email
+			}
+			return states
+		}
+		if got := emailStates(); got != protocol.EmailWaiting {
+			t.Fatalf("the e-mail is %q before the recall", got)
+		}
 
 		s.changeRules(d, meeting.Handling{Watermark: true, Recall: meeting.RecallNow})
 		s.switchMailServer()
 		s.checkRoutes()
-
-		status := call(s, servertest.Secretary, protocol.GetOfficialStatus.At(d.place.Meeting, string(official.Minutes)))
-		if len(status.Addressees) == 0 || slices.ContainsFunc(status.Addressees, func(a protocol.Addressee) bool { return a.Email != "" }) {
-			t.Errorf("the addressees are %+v, want some, and none with an e-mail", status.Addressees)
+		if got := emailStates(); got != "" {
+			t.Errorf("the secretary is told that the e-mail is %q", got)
 		}
 	})
 }
@@ -432,6 +439,7 @@ func (s *simulation) run() {
 		}
 		s.settle()
 		s.checkTablets()
+		s.restrict() // so that there is a protected word
 		s.checkAllWritingRoutes()
 	}
 }
