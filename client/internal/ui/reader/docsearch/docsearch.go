@@ -74,7 +74,7 @@ func New(s *shell.Shell, service Searcher, meetingID string, hash func() string,
 	f.SearchAllDocuments = f.View.Scope.Hash == ""
 	f.QueryField.SetText(f.View.Phrase)
 	f.QueryField.OnChanged = func(string) { f.debounceSearch() }
-	f.QueryField.OnSubmitted = func(string) { f.Search() }
+	f.QueryField.OnSubmitted = func(string) { f.submit() }
 	f.QueryField.OnCancelled = func() {
 		s.Window.Canvas().Unfocus()
 		s.GoBack()
@@ -116,14 +116,25 @@ func (f *SearchPanel) scope() reader.SearchScope {
 // changed since then.
 func (f *SearchPanel) Search() {
 	f.Close()
-	in := f.scope()
-	if f.QueryField.Text() == f.View.Phrase && in == f.View.Scope && f.View.ErrorCode == "" {
+	if f.QueryField.Text() != f.View.Phrase || f.scope() != f.View.Scope || f.View.ErrorCode != "" {
+		f.restart()
+	}
+}
+
+// submit is like Search, but also repeats a search that has left documents out, because their text may be available now.
+func (f *SearchPanel) submit() {
+	if len(f.View.UnsearchableDocuments) == 0 {
+		f.Search()
 		return
 	}
+	f.Close()
+	f.restart()
+}
 
+func (f *SearchPanel) restart() {
 	f.MaxListedHits = hitsPageSize
 	f.CurrentHitIndex = -1
-	if f.service.Search(f.meetingID, in, f.QueryField.Text()) != nil {
+	if f.service.Search(f.meetingID, f.scope(), f.QueryField.Text()) != nil {
 		f.QueryField.SetError(i18n.T("search.invalid"))
 	}
 

@@ -188,6 +188,24 @@ func TestSearchSaysWhyItFindsNothingOrLess(t *testing.T) {
 	})
 }
 
+func TestEnterSearchesADocumentWhoseRulesWereLifted(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		openSittingWithHits(r)
+		rules := meeting.SetDocumentHandling{Item: apptest.BudgetItem, Document: "table", Handling: meeting.Handling{Watermark: true}}
+		r.Do(apptest.Secretary, rules)
+		w := r.Open(apptest.Member)
+		w.LowerResolution()
+		w.Go(route.DocumentSearch{Meeting: apptest.MeetingID})
+		w.Fill("", phrase)
+		hitRows(w, 3)
+
+		rules.Handling = meeting.Handling{}
+		r.Do(apptest.Secretary, rules)
+		w.PressKey(fyne.KeyReturn)
+		hitRows(w, 4)
+	})
+}
+
 func TestSearchListsOwnTextsAndNearMisses(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		content := documentAbout("thu")
