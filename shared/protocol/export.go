@@ -174,8 +174,8 @@ type ExportWarning struct {
 
 // Codes of an ExportWarning.
 const (
-	WarningFileOmitted         = "file_omitted"         // a file is damaged or cannot be copied
-	WarningConfidentialOmitted = "confidential_omitted" // the rules of a confidential document forbid this export
+	WarningFileOmitted         = "file_omitted"         // a file was erased, is damaged or cannot be copied
+	WarningConfidentialOmitted = "confidential_omitted" // the rules of a file forbid this export, or it is withheld
 	WarningNotesOmitted        = "notes_omitted"        // a document is included without the caller's annotations
 	WarningBallotsOmitted      = "ballots_omitted"      // the server no longer has the ballots of a secret vote
 	WarningNotPDFA             = "not_pdfa"             // an archived document does not declare itself as PDF/A

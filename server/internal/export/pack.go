@@ -146,7 +146,11 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 	file, err := p.Gate.Open(ctx, p.request(item.ID, version.Hash, meeting.FormCopy))
 	if isWithheld(err) {
 		p.Warn(protocol.WarningConfidentialOmitted, d.Title)
-		p.addEntry(generator.PackEntry{Title: "Tài liệu " + label, Note: "tài liệu bảo mật, không đưa vào tập này", Level: level}, 0)
+		note := "tài liệu bảo mật, không đưa vào tập này"
+		if refusal, _ := errors.AsType[*meeting.Refusal](err); refusal.Code == meeting.HeldAfterRestore {
+			note = "tài liệu đang tạm khóa, không đưa vào tập này"
+		}
+		p.addEntry(generator.PackEntry{Title: "Tài liệu " + label, Note: note, Level: level}, 0)
 		return nil
 	}
 

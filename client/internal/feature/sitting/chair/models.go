@@ -137,11 +137,11 @@ type ProjectorView struct {
 	Position     agenda.Position
 	Document     agenda.DocumentRow
 	DocumentHash string
-	// IsDocumentWithheld is true if the presented file is not shown because of rules that were set elsewhere.
-	IsDocumentWithheld bool
-	Page               int
-	PageCount          int
-	Viewport           *session.Viewport
+	// DocumentRefusal is why the presented file is not shown, or "".
+	DocumentRefusal meeting.Code
+	Page            int
+	PageCount       int
+	Viewport        *session.Viewport
 	// PresenterName is the name of the person who is presenting. PresenterIsReporter means that the agenda also lists
 	// this person as the item's reporter.
 	PresenterName       string

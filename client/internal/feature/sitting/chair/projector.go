@@ -160,9 +160,8 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document)
 
 	shown, _ := d.Version(p.Position.Place.Version)
-	refusal := c.FileState(p.Position.Item, shown.Hash).Refusal(meeting.FormPages)
-	out.IsDocumentWithheld = refusal == meeting.ConfidentialElsewhere || refusal == meeting.HeldAfterRestore
-	if ok && refusal == "" {
+	out.DocumentRefusal = c.FileState(p.Position.Item, shown.Hash).Refusal(meeting.FormPages)
+	if ok && out.DocumentRefusal == "" {
 		out.Document = c.BuildDocumentRow(p.Position.Item, d)
 		out.DocumentHash = shown.Hash
 		out.Page = p.Position.Place.Page

@@ -133,6 +133,7 @@ func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
 	switch {
 	case d.File.IsErased():
 		facts = []string{i18n.T("erase.chip")}
+	case !d.File.Allows(meeting.FormPages): // nobody is reminded to read it
 	case v.view.Status.ConnState.IsDisconnected() && d.File.Allows(meeting.FormStored) && !d.Progress.IsComplete():
 		facts = append(facts, i18n.T("agenda.not_on_device"))
 	case d.PresentedPage > 0:

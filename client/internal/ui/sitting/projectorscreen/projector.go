@@ -81,7 +81,7 @@ type projectorModel struct {
 	Scale        float32
 	SlideIndex   int
 	ClockWidth   float32
-	IsWithheld   bool
+	Refusal      meeting.Code
 }
 
 // slideInterval applies to content that does not fit on the projector and is split into parts. It is how long each part
@@ -143,7 +143,7 @@ func (p *Page) Model() any {
 		Scale:        scale,
 		SlideIndex:   p.slideIndex(),
 		ClockWidth:   p.speakerTime.NaturalWidth(),
-		IsWithheld:   p.projectorView.IsDocumentWithheld,
+		Refusal:      p.projectorView.DocumentRefusal,
 	}
 }
 
@@ -290,7 +290,9 @@ func (p *Page) drawCurrentItem() fyne.CanvasObject {
 	case v.Vote != nil && v.Mode != meeting.ProjectorPage:
 		top := widget.WithPadding(28, 10, widget.NewText(v.Title, widget.StyleSecondary))
 		return widget.NewTopMiddleBottomLayout(top, voteview.NewSlide(*v.Vote, p.slideIndex(), p.voteTime), p.footer())
-	case v.IsDocumentWithheld:
+	case v.DocumentRefusal == meeting.HeldAfterRestore:
+		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("handling.held"))
+	case v.DocumentRefusal == meeting.ConfidentialElsewhere:
 		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.withheld"))
 	case v.Page == 0 && len(v.Questions) > 0:
 		return p.questionsCard()
