@@ -311,7 +311,7 @@ func TestOtherSystemLearnsThatAFileWasErased(t *testing.T) { // [H62]
 
 	const base = "/api/v1/meetings/" + testMeetingID
 	portal.expectError("GET", base+"/files/"+hash, nil, http.StatusGone, string(meeting.DocumentErased))
-	if list := portal.fetchBody(base + "/documents"); strings.Contains(string(list), hash) {
+	if list := portal.fetchBody(base + "/documents"); strings.Contains(list, hash) {
 		t.Errorf("the list has the erased file: %s", list)
 	}
 }

@@ -706,8 +706,8 @@ func (s *simulation) chooseOwnText() {
 
 	s.log("choose the own text of %s", d)
 	settings := official.Settings{Subject: "Về kinh phí", Source: official.File{Hash: d.latest().hash}}
-	request := protocol.ConfigureDocument.With(protocol.ConfigureOfficial{Version: 1, Settings: settings}, d.place.Meeting, string(letter.Type))
-	call(s, servertest.Secretary, request.ForDocument(letter))
+	body := protocol.ConfigureOfficial{Version: 1, Settings: settings}
+	call(s, servertest.Secretary, protocol.ConfigureDocument.With(body, d.place.Meeting, string(letter.Type)).ForDocument(letter))
 }
 
 // issue issues the minutes, which queues e-mails that have the scan attached.
@@ -723,7 +723,8 @@ func (s *simulation) issueMinutes(d *modelDocument) {
 	scan := d.latest()
 	scan.isIssued = true
 
-	submitted := call(s, servertest.Secretary, protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, path...)).Document.Latest()
+	status := call(s, servertest.Secretary, protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, path...))
+	submitted := status.Document.Latest()
 	call(s, servertest.Chair, protocol.ApproveDocument.With(protocol.OfficialFile{Version: 1, Hash: submitted.File.Hash}, path...))
 	call(s, servertest.Secretary, protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1}, path...))
 	call(s, servertest.Secretary, protocol.AttachScan.With(protocol.OfficialFile{Version: 1, Hash: scan.hash}, path...))
