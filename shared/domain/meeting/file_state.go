@@ -22,8 +22,8 @@ type FileForm int
 
 // Forms of a file, from the one that reveals most.
 const (
-	// FormExact is the stored file, its original, its text, or anything made from these without a watermark. Only a file that is
-	// available in this form may be named in an e-mail or to another system.
+	// FormExact is the stored file, its original, its text, or anything made from these without a watermark. An e-mail or another
+	// system gets only files that are available in this form.
 	FormExact FileForm = iota
 	// FormCopy is a PDF to save or print, alone or in a meeting pack.
 	FormCopy

@@ -193,8 +193,8 @@ func (g *Gate) Allows(ref protocol.FileRef, form meeting.FileForm) bool {
 	return g.Refusal(ref, form) == ""
 }
 
-// MayExport reports whether a file, and what describes it, may go into an e-mail, an archive package or another system. That does not
-// depend on the place.
+// MayExport reports whether a file may go into an e-mail, an archive package or another system. That does not depend on the place.
+// Callers also ask it before they name a document of an agenda there.
 func (g *Gate) MayExport(hash string) bool { return g.records.MayExport(hash) }
 
 // Version returns protocol.FileStates.Version.

@@ -312,8 +312,8 @@ func (s *Service) documents(ctx context.Context, caller apikey.Caller, id string
 	return out, nil
 }
 
-// File returns the file with the given hash, if Documents lists it, or did so until it was erased. The gate then gives
-// that reason ([H62]).
+// File returns the file with the given hash, if Documents lists it. It also returns an erased file of the agenda, whatever
+// its rules were, so that the gate gives that reason ([H62]).
 func (s *Service) File(ctx context.Context, caller apikey.Caller, id, hash string) (File, error) {
 	list, err := s.documents(ctx, caller, id, func(hash string) bool {
 		return s.Gate.MayExport(hash) || !s.Gate.Allows(protocol.FileRef{Hash: hash}, meeting.FormReference)
