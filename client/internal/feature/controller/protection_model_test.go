@@ -38,7 +38,7 @@ func (p place) ref(f *modelFile) protocol.FileRef {
 type modelFile struct {
 	hash, word string
 	isErased   bool
-	// isIssued is true for the scan of an issued document, which cannot be erased.
+	// isIssued is true for the files of an issued document, which cannot be erased.
 	isIssued bool
 }
 

@@ -688,7 +688,7 @@ var (
 func (s *simulation) addOfficial(ref meeting.OfficialRef, meetingID string) *modelDocument {
 	p := place{Meeting: meetingID, Item: official.RouteItem}
 	exists := slices.ContainsFunc(s.documents, func(d *modelDocument) bool { return d.place == p && d.official == ref })
-	files := filter(s.files, s.isOrdinary)
+	files := filter(s.files, func(f *modelFile) bool { return s.isOrdinary(f) && !f.isIssued })
 	if exists || !s.isClosed[p.Meeting] || len(files) == 0 {
 		return nil
 	}
@@ -725,6 +725,7 @@ func (s *simulation) issueMinutes(d *modelDocument) {
 
 	status := call(s, servertest.Secretary, protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, path...))
 	submitted := status.Document.Latest()
+	s.files = append(s.files, &modelFile{hash: submitted.File.Hash, word: scan.word, isIssued: true}) // it shares the scan's rules
 	call(s, servertest.Chair, protocol.ApproveDocument.With(protocol.OfficialFile{Version: 1, Hash: submitted.File.Hash}, path...))
 	call(s, servertest.Secretary, protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1}, path...))
 	call(s, servertest.Secretary, protocol.AttachScan.With(protocol.OfficialFile{Version: 1, Hash: scan.hash}, path...))
