@@ -12,7 +12,7 @@ import (
 func isPredictable(b meeting.Body) bool {
 	switch b.(type) {
 	case meeting.VotePosed, meeting.VoteOpened, meeting.VoteHeldOpen, meeting.VoteClosed, meeting.VoteCounted,
-		meeting.VoteTallied, meeting.VoteAnnounced, meeting.VoteCorrected:
+		meeting.VoteTallied, meeting.VoteAnnounced, meeting.VoteCorrected, meeting.VoteDated:
 		return false
 	case meeting.VotersReminded, meeting.InvitedReminded, meeting.SubmitterReminded, meeting.FollowersRecalled,
 		meeting.ChairDisconnected, meeting.ChairReconnected:

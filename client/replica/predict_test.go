@@ -12,7 +12,7 @@ import (
 func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 	server := []string{
 		"vote.posed", "vote.opened", "vote.held_open", "vote.closed", "vote.counted", "vote.tallied", "vote.announced",
-		"vote.corrected", "vote.annulled",
+		"vote.corrected", "vote.annulled", "vote.dated",
 		"vote.voters_reminded", "consultation.sent", "rsvp.invited_reminded", "submission.submitter_reminded",
 		"followers.recalled", "chair.disconnected", "chair.reconnected", "clock.doubted", "clock.corrected",
 		"official.version_submitted", "official.version_approved", "official.version_signed",
@@ -44,7 +44,8 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"consultation.planned", "consultation.submitted", "consultation.returned", "consultation.reported",
 		"consultation.answer_recorded", "consultation.linked", "consultation.exclusions_set",
 		"script.set", "speaker_clock.set", "attendance.corrected", "attendance.correction_explained",
-		"speaker.corrected",
+		"speaker.corrected", "note.placed", "sitting.recorded", "items.ordered",
+		"entry.made", "entry.objected", "objection.answered", "entries.read",
 	}
 
 	for _, kind := range meeting.EventKinds() {

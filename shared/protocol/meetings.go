@@ -151,6 +151,8 @@ type (
 		TakenOver TakenOver `json:"taken_over,omitzero"`
 		// OfficialAt is when an official document that the caller may read was last submitted, approved or issued.
 		OfficialAt time.Time `json:"official_at,omitzero"`
+		// HasUnreadEntries is true if a secretary has entered something for the caller that they have not read (SPEC [C51]).
+		HasUnreadEntries bool `json:"has_unread_entries,omitempty"`
 		// Consultation is set if the purpose is "opinion".
 		Consultation ConsultationStatus `json:"consultation,omitzero"`
 		// Official lists the meeting's official documents that wait for the caller or were issued recently.

@@ -81,9 +81,6 @@ type OfficialStatus struct {
 	Source UploadResponse `json:"source,omitzero"`
 	// OmittedAssignees names those who have a task in a notice of conclusions, but would not receive it. It is reported like Blanks.
 	OmittedAssignees []string `json:"omitted_assignees,omitempty"`
-	// SkippedItems has the numbers of the items that are done on the agenda, but that the generated minutes report as not
-	// considered, because they ran for less than a minute without any record. It is reported like Blanks.
-	SkippedItems []string `json:"skipped_items,omitempty"`
 	// Addressees are those to whom the newest version was issued or, while it is approved, would be issued now. They are
 	// reported only to secretaries.
 	Addressees []Addressee `json:"addressees,omitempty"`

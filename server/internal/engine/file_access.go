@@ -54,6 +54,9 @@ func (a *FileAccess) FindFile(ctx context.Context, person, id, item, hash string
 	if name, ok := s.AnswerFileName(who, hash); ok && itemID == meeting.ConsultationItem {
 		return FoundFile{Name: name}, true, nil
 	}
+	if name, ok := s.EntryScanName(who, hash); ok && itemID == official.RouteItem {
+		return FoundFile{Name: name}, true, nil
+	}
 	if v, ok := findOfficialFile(s, who, itemID, hash); ok {
 		return FoundFile{Name: protocol.OfficialFileName(s, v)}, true, nil
 	}

@@ -45,7 +45,7 @@ func (a *FileAccess) findReasonsPersonMayUseFile(
 	id string,
 	cmd meeting.Command,
 ) (*fileAccessProof, error) {
-	hash, _ := addedFile(cmd)
+	hash, _ := meeting.AddedFile(cmd)
 	if hash == "" {
 		return nil, nil //nolint:nilnil // the command names no file
 	}
@@ -94,14 +94,6 @@ func (a *FileAccess) findReasonsPersonMayUseFile(
 	}
 
 	return proof, nil
-}
-
-// addedFile returns the hash of the file that a command adds to a meeting.
-func addedFile(cmd meeting.Command) (hash string, ok bool) {
-	if c, ok := cmd.(meeting.FileCommand); ok {
-		return c.AddedFile()
-	}
-	return "", false
 }
 
 // mayCopyFrom reports whether a person who may read a file in a meeting may also add it to another one. Only the

@@ -352,6 +352,9 @@ func (reg *Registry) fillTrustedFields(
 		return c, nil
 	case meeting.SetParticipant:
 		p := reg.rosterActor.State().PersonOn(c.Participant.Person, desc.Day(reg.Now()))
+		if p.ID == "" && c.Participant.HasNoAccount {
+			return c, nil
+		}
 		if p.ID == "" {
 			return nil, &meeting.Refusal{Code: meeting.NotFound, What: "person"}
 		}
@@ -367,13 +370,18 @@ func (reg *Registry) fillTrustedFields(
 
 // fillFileSize sets the size of the file that a command adds. It returns other commands unchanged.
 func (reg *Registry) fillFileSize(ctx context.Context, c meeting.Command) (meeting.Command, error) {
-	hash, ok := addedFile(c)
+	withFile, ok := c.(meeting.FileCommand)
+	if !ok {
+		return c, nil
+	}
+
+	hash, ok := withFile.AddedFile()
 	if !ok {
 		return c, nil
 	}
 
 	f, err := lookUpFileInfo(ctx, reg.options.Files, hash)
-	return c.(meeting.FileCommand).WithFileSize(f.PageCount, f.SizeBytes), err
+	return withFile.WithFileSize(f.PageCount, f.SizeBytes), err
 }
 
 // lookUpFileInfo returns a refusal if there is no such file.

@@ -36,6 +36,8 @@ type meetingSummaryBody struct {
 	OfficialFiles [][]string `json:"official_files,omitempty"`
 	// OfficialAtByPerson maps a person's ID to that person's OfficialAt.
 	OfficialAtByPerson map[string]time.Time `json:"official_at_by_person,omitempty"`
+	// WithUnreadEntries is meeting.State.PeopleWithUnreadEntries.
+	WithUnreadEntries []meeting.PersonID `json:"with_unread_entries,omitempty"`
 	// UnitInvitations maps each invited unit to the people whom it has named.
 	UnitInvitations map[org.UnitID][]roster.PersonID `json:"unit_invitations,omitempty"`
 	Preparers       preparers                        `json:"preparers,omitzero"`
@@ -73,6 +75,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		SubmissionRequests: submissionRequests(id, s),
 		OfficialVersions:   officialSummaries(s),
 		OfficialAtByPerson: officialTimesByPerson(s),
+		WithUnreadEntries:  s.PeopleWithUnreadEntries(),
 		UnitInvitations:    unitInvitationsOf(s),
 		Preparers:          preparersOf(s),
 		Confidential:       confidentialFilesOf(id, s),
@@ -147,6 +150,7 @@ func (b meetingSummaryBody) summaryForPerson(person string, stored StoredMeeting
 	out.Roles = roles
 	out.RSVP = b.RSVPByPerson[person]
 	out.OfficialAt = b.OfficialAtByPerson[person]
+	out.HasUnreadEntries = slices.Contains(b.WithUnreadEntries, meeting.PersonID(person))
 	out.Changed = stored.ChangedAt
 	out.Consultation.Answer = b.AnswerByPerson[person]
 

@@ -108,7 +108,14 @@ func (d requestedDraft) generate() (decree30.Document, error) {
 		return d.data.VoteProtocol(item, id)
 	case d.Ref.Type == official.Resolution:
 		vote, _ := d.meetingState.Contents[item].FindVote(id)
-		return d.data.Resolution(d.meetingState.Contents[item].MatterOf(vote)), nil
+		matter := d.meetingState.Contents[item].MatterOf(vote)
+		recorded, _ := d.data.Meeting.Item(item)
+		for _, v := range recorded.Votes() {
+			if v.Matter.ID == matter.ID {
+				matter = v.Matter // it has the dates that the secretary has recorded
+			}
+		}
+		return d.data.Resolution(matter), nil
 	}
 
 	return generators[d.Ref.Type](d.data)

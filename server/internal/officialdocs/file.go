@@ -14,7 +14,6 @@ import (
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/faircopy"
 	"phonghop/server/internal/officialdocs/pades"
-	"phonghop/server/internal/officialdocs/record"
 	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -181,9 +180,6 @@ func (s *Service) addDraftFacts(ctx context.Context, o openedDocument, status *p
 			return err
 		}
 	}
-	if status.SkippedItems, err = s.skippedItems(ctx, o); err != nil {
-		return err
-	}
 
 	_, _, isAdopted := o.state.AdoptedText(o.Ref)
 	if !isAdopted && o.document.Settings.Source.Hash == "" {
@@ -200,32 +196,6 @@ func (s *Service) addDraftFacts(ctx context.Context, o openedDocument, status *p
 	}
 
 	return nil
-}
-
-// skippedItems returns the value of protocol.OfficialStatus.SkippedItems.
-func (s *Service) skippedItems(ctx context.Context, o openedDocument) (numbers []string, err error) {
-	wasBrief := func(id meeting.ItemID) bool {
-		item := o.state.Items[id]
-		return item.State == meeting.Done && item.TimeSpent < meeting.TimeToCorrectWrongAgendaItem
-	}
-	if o.Ref.Type != official.Minutes ||
-		o.document.Settings.Source.Hash != "" ||
-		!slices.ContainsFunc(o.state.ItemsConcludedIn(o.Ref), wasBrief) {
-		return nil, nil
-	}
-
-	draft, err := s.loadDraft(ctx, o.caller, o.ID)
-	if err != nil {
-		return nil, err
-	}
-
-	for _, id := range o.state.ItemsConcludedIn(o.Ref) {
-		if item, _ := draft.data.Meeting.Item(id); wasBrief(id) && item.Outcome == record.NotOpened && !o.state.IsBareHeading(id) {
-			numbers = append(numbers, item.Number)
-		}
-	}
-
-	return numbers, nil
 }
 
 // omittedAssignees returns the value of protocol.OfficialStatus.OmittedAssignees for a meeting's main notice.

@@ -59,27 +59,3 @@ func TestSecretaryIsToldWhoHasATaskButIsNoRecipient(t *testing.T) { // [O4]
 		t.Errorf("got %q, want only %s", got, want)
 	}
 }
-
-func TestSecretaryIsToldOfADoneItemThatTheMinutesCallUnopened(t *testing.T) { // [O4]
-	f := newOfficialFixture(t, servertest.New(t))
-	f.meetingID = "brief"
-	f.secretary.runCommand(f.meetingID, meeting.Create{Description: meeting.Description{Title: "Giao ban", Place: "Hội trường"}})
-	f.secretary.runCommand(f.meetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
-	f.secretary.runCommand(f.meetingID, meeting.SetParticipant{
-		Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
-	})
-	f.secretary.runCommand(f.meetingID, meeting.Publish{})
-
-	for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "a", To: meeting.Running}, meeting.Close{}} {
-		f.chair.runCommand(f.meetingID, c)
-	}
-
-	if got := f.status(f.secretary, minutesRef).SkippedItems; !slices.Equal(got, []string{"1"}) {
-		t.Errorf("got %q", got)
-	}
-
-	f.secretary.runCommand(f.meetingID, meeting.RecordConclusion{Item: "a", Text: "Thống nhất"})
-	if got := f.status(f.secretary, minutesRef).SkippedItems; got != nil {
-		t.Errorf("with a conclusion: %q", got)
-	}
-}

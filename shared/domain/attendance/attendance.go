@@ -97,6 +97,11 @@ func (s Register) IsMarkedAwayByOther(who roster.PersonID) bool {
 	return (last.As == Absent || last.As == AttendsByPhone) && last.By != who
 }
 
+// HasEntryByOther reports whether somebody else made one of the person's entries.
+func (s Register) HasEntryByOther(who roster.PersonID) bool {
+	return slices.ContainsFunc(s[who], func(e PresenceChange) bool { return e.By != who })
+}
+
 // ArrivalTime returns when the person was first present, or zero if never.
 func (s Register) ArrivalTime(who roster.PersonID) time.Time {
 	for _, m := range s[who] {

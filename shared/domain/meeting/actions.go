@@ -10,11 +10,12 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// action is something that a person did in a sitting. It never counts as a check-in, but a correction must not
-// contradict it.
+// action is something that a person did in a sitting. It never counts as a check-in.
 type action struct {
-	refusal  Code // for a correction that contradicts the action
+	refusal  Code // for a command that contradicts the action
 	from, to time.Time
+	// provesPresence is true if no correction may contradict the action. Other contradictions are listed by State.Review.
+	provesPresence bool
 	// approximate is true if the action happened at an unknown moment of the period, rather than throughout it.
 	approximate bool
 	inRoom      bool // impossible by telephone
@@ -42,12 +43,12 @@ func (x Sitting) endOr(fallback time.Time) time.Time {
 	return x.Ended
 }
 
-// SittingOfNote returns the 1-based number of the sitting that a note with the given time is about, or 0 if no sitting
-// had begun. A note written outside the sittings is about the last sitting before it in which the item had a speech or
-// a vote, or else about the last sitting before it.
+// SittingOfNote returns the 1-based number of the sitting that a note with the given time is about, or 0 if there is no
+// sitting. A note written outside the sittings is about the last sitting before it in which the item had a speech or
+// a vote, or else about the last sitting before it, or else about the first.
 func (s State) SittingOfNote(item ItemID, at time.Time) int {
 	number := len(s.Sittings)
-	for number > 0 && at.Before(s.Sittings[number-1].Started) {
+	for number > 1 && at.Before(s.Sittings[number-1].Started) {
 		number--
 	}
 
@@ -71,25 +72,10 @@ func (s State) SittingOfNote(item ItemID, at time.Time) int {
 
 // speechOfNote returns the speech that a note about the sitting reports.
 func speechOfNote(x Sitting, n secretariat.Note) action {
-	if x.includes(n.At) {
+	if x.includes(n.At) && !n.IsTimeUnknown {
 		return action{refusal: PersonSpoke, from: n.At, to: n.At}
 	}
-	return action{refusal: PersonSpoke, from: x.Started, to: x.Ended, approximate: true}
-}
-
-// SpokeWhileAbsent returns, sorted, the members who spoke in a sitting at a time when the roll call has them absent.
-func (s State) SpokeWhileAbsent() (out []PersonID) {
-	for n := range s.Sittings {
-		attended := s.AttendanceAt(n + 1)
-		for who, actions := range s.actionsIn(n + 1) {
-			contradicts := func(a action) bool { return a.refusal == PersonSpoke && !a.isPossibleDuring(attended[who].Stay()) }
-			if s.People[who].Member && slices.ContainsFunc(actions, contradicts) {
-				out = append(out, who)
-			}
-		}
-	}
-
-	return sortedPeople(out)
+	return action{refusal: PersonSpoke, from: x.Started, to: x.endOr(x.Started.AddDate(1, 0, 0)), approximate: true}
 }
 
 // actionsIn returns what each person did in an existing sitting, as far as the loaded streams show.
@@ -108,17 +94,15 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 		if i+1 < len(turns) {
 			until = turns[i+1]
 		}
-		out[who] = append(out[who], action{refusal: PersonPresided, from: turns[i], to: until, inRoom: true})
+		out[who] = append(out[who], action{refusal: PersonPresided, from: turns[i], to: until, inRoom: true, provesPresence: true})
 	}
 
 	for _, item := range append([]ItemID{""}, s.Agenda...) {
-		f := s.Contents[item].Floor
-		add(f.Speech.Person, PersonSpoke, f.Speech.Since)
-		for _, speech := range f.History {
+		for _, speech := range s.ProposedSpeeches(item) {
 			add(speech.Person, PersonSpoke, speech.From)
 		}
 
-		for _, q := range f.Questions {
+		for _, q := range s.Contents[item].Floor.Questions {
 			if !q.AskedEarlier && !q.Entered && !q.Late && q.State != floor.Withdrawn {
 				add(q.Asker, PersonSpoke, q.Since)
 			}
@@ -126,15 +110,16 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 		}
 
 		for _, v := range s.Contents[item].Votes {
-			if !v.Plan.InAdvance && x.includes(v.Opened) {
+			if s.SittingOfVote(v) == number {
 				addVoters(out, v, s.isRollFinal(item, v), s.RollCall(number))
 			}
 		}
 
-		corrections := s.Secretariat[item].SpeakerCorrections()
 		for _, n := range s.Secretariat[item].Notes {
-			add(n.By, PersonTookNotes, n.At)
-			if _, corrected := corrections[n.ID]; corrected && n.Speaker != "" && s.SittingOfNote(item, n.At) == number {
+			if !n.IsTimeUnknown {
+				add(n.By, PersonTookNotes, n.At)
+			}
+			if n.Speaker != "" && s.SittingOfNote(item, n.At) == number {
 				out[n.Speaker] = append(out[n.Speaker], speechOfNote(x, n))
 			}
 		}
@@ -175,6 +160,7 @@ func addVoters(actions map[PersonID][]action, v Voting, isRollFinal bool, regist
 	}
 
 	for who := range v.Voted.All() {
+		whole.provesPresence = !v.Entered.Has(who)
 		actions[who] = append(actions[who], whole.whilePresent(register[who])...)
 	}
 }

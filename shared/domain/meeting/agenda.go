@@ -63,6 +63,12 @@ type AgendaItem struct {
 	// TimeSpent is the total running time.
 	TimeSpent    time.Duration `json:"time_spent,omitempty"`
 	RunningSince time.Time     `json:"running_since,omitzero"`
+	// TakenAt is when the item first began to run for longer than TimeToCorrectWrongAgendaItem, or zero.
+	TakenAt time.Time `json:"taken_at,omitzero"`
+	// DoneAt is when the item was last marked as done. WasEndedAutomatically is true if starting another item, or closing the meeting,
+	// did that.
+	DoneAt                time.Time `json:"done_at,omitzero"`
+	WasEndedAutomatically bool      `json:"was_ended_automatically,omitempty"`
 	// SuspendedAt is when the item was last suspended, or zero.
 	SuspendedAt time.Time `json:"suspended_at,omitzero"`
 	// AddedAt is when the item was added, if that was after publication.
@@ -154,10 +160,16 @@ func (AudienceSet) Kind() string    { return "item.audience_set" }
 func (ItemDetailsSet) Kind() string { return "item.details_set" }
 
 var (
-	_ = declare(command[AddItem]{decide: (*decision).addItem, by: (*decision).requireSecretary, onShelf: (*decision).addFolder})
+	_ = declare(command[AddItem]{
+		decide:  (*decision).addItem,
+		by:      (*decision).requireSecretary,
+		evenIf:  closedUntilApproved,
+		onShelf: (*decision).addFolder,
+	})
 	_ = declare(command[ChangeItem]{
 		decide:  (*decision).changeItem,
 		by:      (*decision).requireSecretary,
+		evenIf:  closedUntilApproved,
 		onShelf: (*decision).renameFolder,
 	})
 	_ = declare(command[SetAudience]{
@@ -324,6 +336,9 @@ func (d *decision) changeItem(c ChangeItem) error {
 	}
 
 	if r := details.Reporter; r != "" && r != d.state.ItemDetails(c.ID).Reporter && item.Restricted {
+		if d.state.Phase == Closed && !slices.Contains(item.Audience, r) { // the audience is final
+			return newRefusal(NotFound, "reporter")
+		}
 		if _, _, err := d.limitAudienceToParent(item.Parent, item.Wider, true, []PersonID{r}); err != nil {
 			return err
 		}

@@ -59,6 +59,7 @@ func (ItemRemoved) Kind() string { return "item.removed" }
 var (
 	_ = declare(command[MoveItem]{decide: (*decision).moveItem, by: (*decision).requireSecretary})
 	_ = declare(command[RemoveItem]{
+		evenIf:  closedUntilApproved,
 		decide:  (*decision).removeItem,
 		by:      (*decision).requireSecretary,
 		onShelf: (*decision).removeFolder,
@@ -333,7 +334,7 @@ func (d *decision) removeItem(c RemoveItem) error {
 	if _, err := d.findItemVisibleToActor(c.ID); err != nil {
 		return err
 	}
-	if d.state.Phase != Draft {
+	if d.state.Phase != Draft && !d.state.IsRemovable(c.ID) {
 		return newRefusal(BadState, "published items are withdrawn")
 	}
 
@@ -346,6 +347,15 @@ func (d *decision) removeItem(c RemoveItem) error {
 
 	d.emit("", ItemRemoved(c))
 	return nil
+}
+
+// IsRemovable reports whether an item can be removed after publication. That takes back a slip in writing up a meeting: the item
+// was added after the closing, and has nothing in it.
+func (s State) IsRemovable(id ItemID) bool {
+	wasAddedAfterClosing := s.Phase == Closed && len(s.Sittings) > 0 && s.Items[id].AddedAt.After(s.Sittings[len(s.Sittings)-1].Ended)
+	content := s.Contents[id]
+	isEmpty := len(content.Documents)+len(content.Votes)+len(content.Official)+len(s.SubItems(id)) == 0
+	return wasAddedAfterClosing && isEmpty && !s.HasProceedings(id)
 }
 
 // restoreItem restores an item that was removed from the draft, with its former audience.

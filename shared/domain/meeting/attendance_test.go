@@ -84,7 +84,7 @@ func TestCheckingInSeveralPeopleIsIdempotent(t *testing.T) {
 	events := w.mustDo(t, secretary, all)
 
 	want := []meeting.Body{meeting.PresenceRecorded{People: []meeting.PersonID{chair, viceChair}, As: attendance.Present}}
-	if len(events) != 1 || !cmp.Equal(want[0], events[0].Body) {
+	if len(events) != 2 || !cmp.Equal(want[0], events[0].Body) { // the second is the secretary's entry
 		t.Errorf("of three, one of whom was there: %+v", events)
 	}
 	if again := w.mustDo(t, secretary, all); len(again) != 0 {

@@ -128,6 +128,26 @@ func (s State) shiftBody(e Event, shift func(time.Time) time.Time) Body {
 	case NoteTaken:
 		b.At = shift(b.At)
 		return b
+	case NotePlaced:
+		b.At = shift(b.At)
+		return b
+	case SittingStarted:
+		b.At = shift(b.At)
+		return b
+	case SittingRecorded:
+		b.Started = shift(b.Started)
+		b.Ended = shift(b.Ended)
+		b.Handovers = slices.Clone(b.Handovers)
+		for i, at := range b.Handovers {
+			b.Handovers[i] = shift(at)
+		}
+		return b
+	case EntryMade:
+		b.Source.At = shift(b.Source.At)
+		return b
+	case VoteDated:
+		b.At = shift(b.At)
+		return b
 	case AnswerRecorded:
 		b.Answer.At = shift(b.Answer.At)
 		return b

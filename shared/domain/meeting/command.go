@@ -65,7 +65,8 @@ func (p purposes) include(purpose Purpose) bool {
 type exception int
 
 const (
-	closed exception = iota + 1
+	closed              exception = iota + 1
+	closedUntilApproved           // closed, as long as the meeting's minutes are not approved
 	cancelled
 	discarded
 	anyButCancelled // decide checks the phase, and refuses projectors

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/text"
 )
 
@@ -16,14 +17,20 @@ const (
 	MaxConclusionsSize = 2 << 20 // total bytes of all revisions, as encoded in the item's snapshot
 )
 
-// Conclusion is one revision of an item's conclusion. Revisions are immutable: an edit appends a new one, and the last
-// one is in force.
+// Conclusion is one revision of an item's conclusion. An edit appends a new one, and the last one is in force.
 type Conclusion struct {
-	Text string    `json:"text"`
-	By   PersonID  `json:"by"`
-	At   time.Time `json:"at"`
+	// Number counts the item's revisions from 1, including those that were dropped; see ConclusionRecorded.Autosaved.
+	Number int       `json:"number"`
+	Text   string    `json:"text"`
+	By     PersonID  `json:"by"`
+	At     time.Time `json:"at"`
 	// Correction is true if this revision replaced an earlier one after the item or the sitting had ended.
 	Correction bool `json:"correction,omitempty"`
+	// Reason says why a secretary changed an approved text.
+	Reason    string `json:"reason,omitempty"`
+	Autosaved bool   `json:"autosaved,omitempty"`
+	// HasConflict is true if Text keeps two writers' versions of a passage, and nobody has reviewed it since.
+	HasConflict bool `json:"has_conflict,omitempty"`
 	// ApprovedAt is when this revision was approved, or zero if it is not approved. ApprovedBy is the chair who
 	// approved it, or on whose behalf a secretary approved it.
 	ApprovedAt time.Time `json:"approved_at,omitzero"`
@@ -32,11 +39,18 @@ type Conclusion struct {
 
 // Commands on an item's conclusion. They are accepted even after the meeting is closed.
 type (
-	// RecordConclusion adds a revision of an item's conclusion. Earlier revisions stay in the history. A secretary or
-	// the chair may send this command.
+	// RecordConclusion adds a revision of an item's conclusion, merged as text.Merge does. A secretary or the chair may send it. An
+	// empty Text removes the conclusion.
 	RecordConclusion struct {
-		Item ItemID `json:"item"`
-		Text string `json:"text"` // may have several paragraphs
+		Entered
+		Item     ItemID    `json:"item"`
+		Text     string    `json:"text"` // may have several paragraphs
+		Replaces text.Base `json:"replaces,omitempty"`
+		// Reason is required from a secretary who changes an approved text. The chair consents by approving the new one.
+		Reason string `json:"reason,omitempty"`
+		// Autosaved marks a text that is still being typed. Reviewed is as in WriteNote.
+		Autosaved bool `json:"autosaved,omitempty"`
+		Reviewed  bool `json:"reviewed,omitempty"`
 	}
 	// ApproveConclusion is the chair's approval of one revision.
 	ApproveConclusion struct {
@@ -53,6 +67,10 @@ type (
 	ConclusionRecorded struct {
 		Text       string `json:"text"`
 		Correction bool   `json:"correction,omitempty"`
+		Reason     string `json:"reason,omitempty"`
+		// Autosaved drops the previous revision from the state, if that is autosaved too and not approved. The log keeps it.
+		Autosaved   bool `json:"autosaved,omitempty"`
+		HasConflict bool `json:"has_conflict,omitempty"`
 	}
 	// ConclusionApproved records the chair's approval of the given revision.
 	ConclusionApproved struct {
@@ -75,10 +93,25 @@ var (
 
 // Conclusion returns the current revision and its 1-based number, or 0 if there is none.
 func (c Content) Conclusion() (Conclusion, int) {
-	if len(c.Conclusions) == 0 {
-		return Conclusion{}, 0
+	if last := c.lastRevision(); last.Text != "" {
+		return last, last.Number
 	}
-	return c.Conclusions[len(c.Conclusions)-1], len(c.Conclusions)
+	return Conclusion{}, 0
+}
+
+// HasConclusion reports whether the item has a conclusion, approved or not.
+func (c Content) HasConclusion() bool { return c.lastRevision().Text != "" }
+
+// lastRevision has no text if the conclusion was removed.
+func (c Content) lastRevision() Conclusion {
+	if len(c.Conclusions) == 0 {
+		return Conclusion{}
+	}
+	return c.Conclusions[len(c.Conclusions)-1]
+}
+
+func (c Content) revisionIndex(number int) int {
+	return slices.IndexFunc(c.Conclusions, func(r Conclusion) bool { return r.Number == number })
 }
 
 var _ = declareEvents(StreamItem, inItem(Content.applyConclusion), ConclusionRecorded{}, ConclusionApproved{})
@@ -86,13 +119,27 @@ var _ = declareEvents(StreamItem, inItem(Content.applyConclusion), ConclusionRec
 func (c Content) applyConclusion(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case ConclusionRecorded:
-		c.Conclusions = append(slices.Clip(c.Conclusions), Conclusion{Text: b.Text, By: e.By, At: e.At, Correction: b.Correction})
+		last := c.lastRevision()
+		if b.Autosaved && last.Autosaved && last.ApprovedAt.IsZero() {
+			c.Conclusions = c.Conclusions[:len(c.Conclusions)-1]
+		}
+		c.Conclusions = append(slices.Clip(c.Conclusions), Conclusion{
+			Number:      last.Number + 1,
+			Text:        b.Text,
+			By:          e.By,
+			At:          e.At,
+			Correction:  b.Correction,
+			Reason:      b.Reason,
+			Autosaved:   b.Autosaved,
+			HasConflict: b.HasConflict,
+		})
 	case ConclusionApproved:
-		if b.Number < 1 || b.Number > len(c.Conclusions) {
+		at := c.revisionIndex(b.Number)
+		if at < 0 {
 			return c, false
 		}
 		c.Conclusions = slices.Clone(c.Conclusions)
-		it := &c.Conclusions[b.Number-1]
+		it := &c.Conclusions[at]
 		it.ApprovedAt = e.At
 		it.ApprovedBy = cmp.Or(e.For, e.By)
 	}
@@ -113,10 +160,7 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 		return err
 	}
 
-	body, ok := text.CleanParagraphs(c.Text, 1, MaxConclusion)
-	content := d.state.Contents[c.Item]
-
-	last, n := content.Conclusion()
+	body, ok := text.CleanParagraphs(c.Text, 0, MaxConclusion)
 	switch {
 	case !d.state.People[d.actor.Person].HasRole(Secretary) && !d.state.MayChair(d.actor.Person):
 		return newRefusal(NotAllowed, c.Kind())
@@ -124,18 +168,52 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 		return newRefusal(BadState, string(d.state.Phase))
 	case !ok:
 		return newRefusal(Invalid, "text")
-	case n > 0 && last.Text == body:
+	case !c.Replaces.IsValid():
+		return newRefusal(Invalid, "replaces")
+	}
+
+	content := d.state.Contents[c.Item]
+	last := content.lastRevision()
+	merged, hasConflict := text.Merge(last.Text, c.Replaces, body)
+	isReviewed := c.Reviewed && c.Replaces == text.BaseOf(last.Text)
+	hasConflict = hasConflict || (last.HasConflict && last.ApprovedAt.IsZero() && !isReviewed)
+	if merged == last.Text && (hasConflict == last.HasConflict || !last.ApprovedAt.IsZero()) {
 		return nil
 	}
 
-	next := ConclusionRecorded{Text: body, Correction: n > 0 && (item.State.hasEnded() || !d.state.isSittingInProgress())}
+	next := ConclusionRecorded{Autosaved: c.Autosaved, HasConflict: hasConflict}
+	if next.Text, ok = text.CleanParagraphs(merged, 0, 2*MaxConclusion); !ok {
+		return newRefusal(TooMany, "conclusions")
+	}
+	if next.Reason, err = d.reasonOfRevision(last, c.Reason); err != nil {
+		return err
+	}
+
+	isAfterwards := item.State.hasEnded() || !d.state.isSittingInProgress()
+	next.Correction = next.Reason != "" || (last.Text != "" && isAfterwards && !c.Autosaved)
+
 	after, _ := content.applyConclusion(Event{By: d.actor.Person, At: d.now, Body: next})
-	if size, err := json.Marshal(after.Conclusions); err != nil || n >= MaxConclusions || len(size) > MaxConclusionsSize {
+	if size, err := json.Marshal(after.Conclusions); err != nil || len(after.Conclusions) > MaxConclusions || len(size) > MaxConclusionsSize {
 		return newRefusal(TooMany, "conclusions")
 	}
 
 	d.emit(c.Item, next)
 	return nil
+}
+
+// reasonOfRevision returns the reason of the revision that follows last. A correction keeps its reason until it is approved.
+func (d *decision) reasonOfRevision(last Conclusion, stated string) (string, error) {
+	reason, err := cleanLine("reason", stated, 0, secretariat.MaxCorrectionReason)
+	switch {
+	case err != nil:
+		return "", err
+	case last.ApprovedAt.IsZero():
+		return last.Reason, nil
+	case reason == "" && d.actor.Person != d.state.Presiding:
+		return "", newRefusal(NeedsReason, "reason")
+	}
+
+	return reason, nil
 }
 
 func (d *decision) approveConclusion(c ApproveConclusion) error {
@@ -146,13 +224,14 @@ func (d *decision) approveConclusion(c ApproveConclusion) error {
 		return err
 	}
 
-	all := d.state.Contents[c.Item].Conclusions
-	switch {
-	case c.Number < 1 || c.Number > len(all):
+	content := d.state.Contents[c.Item]
+	at := content.revisionIndex(c.Number)
+	switch _, current := content.Conclusion(); {
+	case c.Number < 1 || c.Number > content.lastRevision().Number:
 		return newRefusal(NotFound, "conclusion")
-	case !all[c.Number-1].ApprovedAt.IsZero():
+	case at >= 0 && !content.Conclusions[at].ApprovedAt.IsZero():
 		return nil
-	case c.Number != len(all):
+	case c.Number != current:
 		return newRefusal(ChangedSinceRead, "conclusion")
 	}
 

@@ -92,7 +92,7 @@ func TestChairApprovesOnlyCurrentRevision(t *testing.T) { // [C33]
 		t.Errorf("approved for the chair: %+v", first)
 	}
 
-	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Hai"})
+	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Hai", Reason: "Ghi nhầm"})
 	if again := w.mustDo(t, chair, approve(1)); len(again) != 0 {
 		t.Error("approved twice")
 	}
@@ -130,7 +130,6 @@ func TestConclusionsAreBounded(t *testing.T) { // [C33]
 	w.mustDo(t, secretary, meeting.Publish{})
 	wantRefusal(t, w, secretary, record("Một"), meeting.BadState)
 	w.mustDo(t, chair, meeting.OpenSitting{})
-	wantRefusal(t, w, secretary, record(" \n "), meeting.Invalid)
 	wantRefusal(t, w, secretary, record(strings.Repeat("ế", meeting.MaxConclusion+1)), meeting.Invalid)
 	wantRefusal(t, w, secretary, meeting.RecordConclusion{Item: "no such", Text: "Một"}, meeting.NotFound)
 	w.mustDo(t, secretary, record(strings.Repeat("ế", meeting.MaxConclusion)))

@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -10,30 +11,23 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// Commands that correct the facts from which documents are generated. A secretary may send them until the minutes are
-// approved, also after the meeting is closed. Reason is required, and only secretaries can read it.
-type (
-	// CorrectAttendance replaces everything that is recorded about one person's attendance at one sitting.
-	CorrectAttendance struct {
-		Sitting int                 `json:"sitting"` // 1-based
-		Person  PersonID            `json:"person"`
-		As      attendance.Presence `json:"as"` // Present, AttendsByPhone or Absent
-		// Spans are the periods of attendance, oldest first. None means the whole sitting.
-		Spans []attendance.Span `json:"spans,omitempty"`
-		// Excuse is an absent person's private reason for absence. Empty means that the person gave none.
-		Excuse string `json:"excuse,omitempty"`
-		Reason string `json:"reason"`
-	}
-	// CorrectSpeaker attributes a note to another person or, if Speaker is empty, to nobody.
-	CorrectSpeaker struct {
-		Item    ItemID             `json:"item,omitempty"`
-		Note    secretariat.NoteID `json:"note"`
-		Speaker PersonID           `json:"speaker,omitempty"`
-		Reason  string             `json:"reason"`
-	}
-)
+// CorrectAttendance replaces everything that is recorded about one person's attendance at one sitting (SPEC [C37]). A secretary
+// may send it until the minutes are approved. It needs Reason and ConsentOf only if an announced result rests on what it changes.
+type CorrectAttendance struct {
+	Entered
+	Sitting int                 `json:"sitting"` // 1-based
+	Person  PersonID            `json:"person"`
+	As      attendance.Presence `json:"as"` // Present, AttendsByPhone or Absent
+	// Spans are the periods of attendance, oldest first. None means the whole sitting.
+	Spans []attendance.Span `json:"spans,omitempty"`
+	// Excuse is an absent person's private reason for absence. Empty means that the person gave none.
+	Excuse string `json:"excuse,omitempty"`
+	// Reason is read only by the secretaries and by ConsentOf, the chair who has agreed.
+	Reason    string   `json:"reason,omitempty"`
+	ConsentOf PersonID `json:"consent_of,omitempty"`
+}
 
-// Events of corrections. AttendanceCorrected is in the meeting stream; the others are in the secretaries' streams.
+// Events of corrections. AttendanceCorrected is in the meeting stream; the other is in the secretaries' stream.
 type (
 	// AttendanceCorrected replaces a person's entries in the register of a sitting. Spans is empty for an absent person.
 	AttendanceCorrected struct {
@@ -49,27 +43,16 @@ type (
 		Excuse  string   `json:"excuse,omitempty"`
 		Reason  string   `json:"reason"`
 	}
-	// SpeakerCorrected changes the speaker of a note.
-	SpeakerCorrected struct {
-		Note    secretariat.NoteID `json:"note"`
-		Speaker PersonID           `json:"speaker,omitempty"`
-		Reason  string             `json:"reason"`
-	}
 )
 
 // Kind implements Command.
 func (CorrectAttendance) Kind() string { return "attendance.correct" }
-func (CorrectSpeaker) Kind() string    { return "speaker.correct" }
 
 // Kind implements Body. Event kinds are persisted and must never change.
 func (AttendanceCorrected) Kind() string           { return "attendance.corrected" }
 func (AttendanceCorrectionExplained) Kind() string { return "attendance.correction_explained" }
-func (SpeakerCorrected) Kind() string              { return "speaker.corrected" }
 
-var (
-	_ = declare(command[CorrectAttendance]{decide: (*decision).correctAttendance, evenIf: anyButCancelled})
-	_ = declare(command[CorrectSpeaker]{decide: (*decision).correctSpeaker, evenIf: anyButCancelled})
-)
+var _ = declare(command[CorrectAttendance]{decide: (*decision).correctAttendance, evenIf: anyButCancelled})
 
 // Stay returns the attendance that the event records.
 func (b AttendanceCorrected) Stay() attendance.Stay { return attendance.Stay{As: b.As, Spans: b.Spans} }
@@ -90,36 +73,8 @@ func (s State) applyAttendanceCorrection(b AttendanceCorrected, by PersonID) Sta
 	return s
 }
 
-// checkCorrection makes the checks that all corrections share, and returns the cleaned reason.
-func (d *decision) checkCorrection(c Command, item ItemID, reason string) (string, error) {
-	if err := d.requireMayTakeNotes(c, item); err != nil {
-		return "", err
-	}
-	if strings.TrimSpace(reason) == "" {
-		return "", newRefusal(NeedsReason, "reason")
-	}
-	return cleanLine("reason", reason, 1, secretariat.MaxCorrectionReason)
-}
-
-// checkRecordIsOpen returns an error if no further correction can be recorded in the secretaries' stream of an item.
-// statesFact reports whether the minutes of a restricted item, or the main minutes for "", state the corrected fact.
-func (d *decision) checkRecordIsOpen(item ItemID, statesFact func(minutesOf ItemID) bool) error {
-	for _, ref := range d.state.RecordedOfficialRefs() {
-		if ref.Type == official.Minutes && statesFact(ref.Item) && d.state.IsOfficialFrozen(ref) {
-			return newRefusal(MinutesApproved, "minutes")
-		}
-	}
-
-	if len(d.state.Secretariat[item].Corrections) >= secretariat.MaxCorrections {
-		return newRefusal(TooMany, "corrections")
-	}
-
-	return nil
-}
-
 func (d *decision) correctAttendance(c CorrectAttendance) error {
-	reason, err := d.checkCorrection(c, "", c.Reason)
-	if err != nil {
+	if err := d.requireMayTakeNotes(c, ""); err != nil {
 		return err
 	}
 	if c.Sitting < 1 || c.Sitting > len(d.state.Sittings) {
@@ -129,39 +84,77 @@ func (d *decision) correctAttendance(c CorrectAttendance) error {
 		return newRefusal(NotFound, "person")
 	}
 
+	reason, err := cleanLine("reason", c.Reason, 0, secretariat.MaxCorrectionReason)
+	if err != nil {
+		return err
+	}
 	excuse, err := cleanLine("excuse", c.Excuse, 0, MaxRSVPReasonLen)
 	if err != nil {
 		return err
 	}
-
 	stay, err := c.stay(d.state.Sittings[c.Sitting-1], d.now)
-	if err != nil {
+	if err != nil || d.state.isCorrectedTo(c.Sitting, c.Person, stay, excuse) {
 		return err
 	}
 
 	for _, a := range d.state.actionsIn(c.Sitting)[c.Person] {
-		if !a.isPossibleDuring(stay) {
+		if a.provesPresence && !a.isPossibleDuring(stay) {
 			return newRefusal(a.refusal, "person")
 		}
 	}
 
-	if d.state.isCorrectedTo(c.Sitting, c.Person, stay, excuse) {
-		return nil
+	if d.state.isAttendanceApproved(c.Person) {
+		return newRefusal(MinutesApproved, "minutes")
 	}
 
-	listsPerson := func(of ItemID) bool { return of == "" || slices.Contains(d.state.Items[of].Audience, c.Person) }
-	if err := d.checkRecordIsOpen("", listsPerson); err != nil {
-		return err
+	if d.state.changesResultBasis(c.Sitting, c.Person, stay) {
+		if reason == "" {
+			return newRefusal(NeedsReason, "reason")
+		}
+		if err := d.requireConsent(c.ConsentOf, "", strconv.Itoa(c.Sitting)+"/"+string(c.Person)); err != nil {
+			return err
+		}
 	}
 
-	d.emit("", AttendanceCorrected{Sitting: c.Sitting, Person: c.Person, As: stay.As, Spans: stay.Spans})
-	d.emitTo(SecretariatStream(""), AttendanceCorrectionExplained{
-		Sitting: c.Sitting,
-		Person:  c.Person,
-		Excuse:  excuse,
-		Reason:  reason,
-	})
+	d.setAttendance(AttendanceCorrected{Sitting: c.Sitting, Person: c.Person, As: stay.As, Spans: stay.Spans}, excuse, reason)
 	return nil
+}
+
+func (d *decision) setAttendance(e AttendanceCorrected, excuse, reason string) {
+	d.emit("", e)
+	d.emitTo(SecretariatStream(""), AttendanceCorrectionExplained{Sitting: e.Sitting, Person: e.Person, Excuse: excuse, Reason: reason})
+}
+
+// isAttendanceApproved reports whether approved minutes list a person's attendance.
+func (s State) isAttendanceApproved(who PersonID) bool {
+	return slices.ContainsFunc(s.RecordedOfficialRefs(), func(ref OfficialRef) bool {
+		listsPerson := ref.Item == "" || slices.Contains(s.Items[ref.Item].Audience, who)
+		return ref.Type == official.Minutes && listsPerson && s.IsOfficialFrozen(ref)
+	})
+}
+
+// changesResultBasis reports whether a stay would newly contradict the roll of a result that was announced in a sitting.
+func (s State) changesResultBasis(sitting int, who PersonID, stay attendance.Stay) bool {
+	before := s.AttendanceAt(sitting)[who].Stay()
+	return s.hasVote(func(v Voting) bool {
+		if v.State != Announced || s.SittingOfVote(v) != sitting || !slices.Contains(v.Roll.People(), who) {
+			return false
+		}
+		wasCounted := slices.Contains(v.Roll.Present(), who)
+		return s.isInRoomFor(v, stay) != wasCounted && s.isInRoomFor(v, before) == wasCounted
+	})
+}
+
+// reasonOfCorrection returns the reason of the correction that an entry of secretariat.FactConsent names.
+func (s State) reasonOfCorrection(item ItemID, subject string) string {
+	if v, ok := s.Contents[item].FindVote(VoteID(subject)); ok && len(v.Corrections) > 0 {
+		return v.Corrections[len(v.Corrections)-1].Reason
+	}
+
+	number, who, _ := strings.Cut(subject, "/")
+	sitting, _ := strconv.Atoi(number)
+	c, _ := s.Secretariat[""].AttendanceCorrection(sitting, PersonID(who))
+	return c.Reason
 }
 
 // isCorrectedTo reports whether the same correction is already in force.
@@ -208,79 +201,6 @@ func (c CorrectAttendance) stay(sitting Sitting, now time.Time) (attendance.Stay
 	}
 
 	return out, nil
-}
-
-func (d *decision) correctSpeaker(c CorrectSpeaker) error {
-	reason, err := d.checkCorrection(c, c.Item, c.Reason)
-	if err != nil {
-		return err
-	}
-
-	note, there := d.state.Secretariat[c.Item].Note(c.Note)
-	if !there {
-		return newRefusal(NotFound, "note")
-	}
-	if note.Speaker == c.Speaker {
-		return nil
-	}
-
-	hasNote := func(of ItemID) bool { return of == c.Item || (of == "" && !d.state.Items[c.Item].Restricted) }
-	if err := d.checkRecordIsOpen(c.Item, hasNote); err != nil {
-		return err
-	}
-
-	note.Speaker = c.Speaker
-	if err := d.state.checkSpeaker(c.Item, note); err != nil {
-		return err
-	}
-	if !d.state.Secretariat[c.Item].HasSpaceForNote(note) {
-		return newRefusal(TooMany, "notes")
-	}
-
-	d.emitTo(SecretariatStream(c.Item), SpeakerCorrected{Note: c.Note, Speaker: c.Speaker, Reason: reason})
-	return nil
-}
-
-// checkSpeaker returns an error if the note's speaker cannot have said it.
-func (s State) checkSpeaker(item ItemID, note secretariat.Note) error {
-	if note.Speaker == "" {
-		return nil
-	}
-	if !s.MayBeNamedAsSpeaker(note.Speaker, item) {
-		return newRefusal(NotFound, "speaker")
-	}
-
-	number := s.SittingOfNote(item, note.At)
-	if number == 0 || !speechOfNote(s.Sittings[number-1], note).isPossibleDuring(s.AttendanceAt(number)[note.Speaker].Stay()) {
-		return newRefusal(SpeakerWasAbsent, "speaker")
-	}
-
-	return nil
-}
-
-// MayBeNamedAsSpeaker reports whether a note on the item may be attributed to a current or former participant.
-func (s State) MayBeNamedAsSpeaker(who PersonID, id ItemID) bool {
-	p, known := s.Person(who)
-	if !known || p.HasRole(Projector) {
-		return false
-	}
-
-	item := s.Items[id]
-	needsNoInvitation := !item.Restricted && !p.HasRole(Guest)
-	return id == "" || needsNoInvitation || slices.Contains(item.Audience, who)
-}
-
-// speakerOfNewNote returns who had the floor at the note's time. A deleted note that is restored keeps its corrected
-// speaker, or has no speaker if that person has since been recorded as absent.
-func (s State) speakerOfNewNote(item ItemID, id secretariat.NoteID, at time.Time) PersonID {
-	c, corrected := s.Secretariat[item].SpeakerCorrections()[id]
-	switch {
-	case !corrected:
-		return s.Contents[item].Floor.SpeakerAt(at)
-	case s.checkSpeaker(item, secretariat.Note{At: at, Speaker: c.Person}) != nil:
-		return ""
-	}
-	return c.Person
 }
 
 var _ = declareEvent(StreamMeeting, State.applyAttendanceCorrected)

@@ -3,6 +3,7 @@ package meeting
 import (
 	"time"
 
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
 )
@@ -26,8 +27,10 @@ const (
 // command that is already satisfied yields no events and no error. Decide has no side effects.
 func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	d := &decision{state: s, actor: a, now: at}
-	err := d.decide(c)
-	if err != nil {
+	if err := d.checkSource(c); err != nil {
+		return nil, err
+	}
+	if err := d.decide(c); err != nil {
 		return nil, err
 	}
 
@@ -43,6 +46,7 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 		return nil, err
 	}
 
+	d.recordEntries()
 	return d.events, nil
 }
 
@@ -53,6 +57,9 @@ type decision struct {
 	now        time.Time
 	onBehalfOf PersonID
 	events     []Event
+	// source is what the command states about the facts that it enters, and consents are those that it names.
+	source   entry.Source
+	consents []enteredFact
 }
 
 // emit adds an event to the item's stream, or to the meeting stream if item is "".
@@ -150,7 +157,9 @@ func (d *decision) checkPhase(rules command[Command], c Command) error {
 		return newRefusal(BadState, "cancelled")
 	case rules.evenIf == anyButCancelled:
 		return nil
-	case d.state.Phase == Closed && rules.evenIf != closed:
+	case d.state.Phase == Closed && rules.evenIf == closedUntilApproved && d.state.areMinutesApproved(""):
+		return newRefusal(MinutesApproved, "minutes")
+	case d.state.Phase == Closed && rules.evenIf != closed && rules.evenIf != closedUntilApproved:
 		return newRefusal(BadState, string(Closed))
 	case d.state.IsDiscarded() && rules.evenIf != discarded:
 		return newRefusal(BadState, "discarded")
@@ -158,6 +167,15 @@ func (d *decision) checkPhase(rules command[Command], c Command) error {
 		return newRefusal(NotAllowed, c.Kind())
 	}
 	return nil
+}
+
+// stateAfterEvents returns the state with the events that the command has emitted so far.
+func (d *decision) stateAfterEvents() State {
+	after := d.state
+	for _, e := range d.events {
+		after = Apply(after, e)
+	}
+	return after
 }
 
 // requireSecretary admits the meeting's secretaries.

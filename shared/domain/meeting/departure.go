@@ -46,11 +46,7 @@ func (d *decision) handleDepartures() {
 		return
 	}
 
-	after := d.state
-	for _, e := range d.events {
-		after = Apply(after, e)
-	}
-
+	after := d.stateAfterEvents()
 	if who := after.Contents[cur].Presenter; who != "" && after.Current == cur && !after.maySpeak(who, cur) {
 		d.returnPresenterRoleToChair(after, who) // they may no longer see the item
 	}

@@ -267,13 +267,22 @@ func (s State) applyItemState(b ItemStateSet, at time.Time) State {
 		return s
 	}
 
-	i.State = b.State
-	if b.State == Suspended {
+	switch {
+	case b.State == Suspended:
 		i.SuspendedAt = at
+	case b.State == Done:
+		i.DoneAt = at
+		i.WasEndedAutomatically = false
+	case b.State == Waiting && i.State != Postponed && i.State != Withdrawn: // it was opened by mistake
+		i.TimeSpent = 0
+		i.RunningSince = time.Time{}
+		i.TakenAt = time.Time{}
 	}
 
+	i.State = b.State
 	s = s.withItem(i)
 	if b.State == Running {
+		s = s.withItemsEndedAutomatically(at)
 		s.Current = b.ID
 		return s.setItemTimer(b.ID, at, s.Phase == Open)
 	}
@@ -283,6 +292,18 @@ func (s State) applyItemState(b ItemStateSet, at time.Time) State {
 	}
 
 	return s.setItemTimer(b.ID, at, false)
+}
+
+// withItemsEndedAutomatically marks the items that were done at the given time. The log has no flag for an automatic end, but the
+// events of one command have the same time.
+func (s State) withItemsEndedAutomatically(at time.Time) State {
+	for _, i := range s.Items {
+		if i.State == Done && i.DoneAt.Equal(at) {
+			i.WasEndedAutomatically = true
+			s = s.withItem(i)
+		}
+	}
+	return s
 }
 
 // setItemTimer starts or stops an item's timer.
@@ -295,6 +316,9 @@ func (s State) setItemTimer(id ItemID, at time.Time, running bool) State {
 	if running {
 		i.RunningSince = at
 	} else {
+		if i.TakenAt.IsZero() && at.Sub(i.RunningSince) >= TimeToCorrectWrongAgendaItem {
+			i.TakenAt = i.RunningSince
+		}
 		i.TimeSpent = i.ElapsedTime(at)
 		i.RunningSince = time.Time{}
 	}

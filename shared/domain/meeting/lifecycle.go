@@ -56,6 +56,7 @@ type (
 		Subject Subject `json:"subject,omitzero"`
 	}
 	// Describe replaces the meeting's description. An empty Body keeps the current one, unless WithoutBody is set (SPEC [U5]).
+	// After the closing, it can only correct the title, the kind and the place.
 	Describe struct {
 		Description
 		WithoutBody bool `json:"without_body,omitempty"`
@@ -94,7 +95,7 @@ func (MeetingPublished) Kind() string { return "meeting.published" }
 
 var (
 	_ = declare(command[Create]{decide: (*decision).createMeeting})
-	_ = declare(command[Describe]{decide: (*decision).changeDescription, by: (*decision).requireSecretary})
+	_ = declare(command[Describe]{decide: (*decision).changeDescription, by: (*decision).requireSecretary, evenIf: closedUntilApproved})
 	_ = declare(command[Publish]{decide: (*decision).publishMeeting, by: (*decision).requireSecretary})
 )
 

@@ -10,18 +10,22 @@ import (
 	"pgregory.net/rapid"
 
 	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/text"
 )
 
 var noteCommandKinds = []string{meeting.TakeNote{}.Kind(), meeting.EditNote{}.Kind(), meeting.RemoveNote{}.Kind(),
-	meeting.CorrectSpeaker{}.Kind(), meeting.CorrectAttendance{}.Kind()}
+	meeting.CorrectSpeaker{}.Kind(), meeting.CorrectAttendance{}.Kind(), meeting.WriteNote{}.Kind(), meeting.PlaceNote{}.Kind()}
 
 // sampleNoteCommands returns one valid command of each kind for the notes on the test item "alpha".
 func sampleNoteCommands() []meeting.Command {
 	return []meeting.Command{
 		meeting.TakeNote{Item: "alpha", Note: "n2", Text: "Thống nhất phương án 1"},
 		meeting.TakeNote{Note: "n2", Text: "Chào cờ"},
+		meeting.WriteNote{Item: "alpha", Note: "n2", Placement: meeting.Placement{Speaker: member}, Text: "Đồng ý"},
+		meeting.PlaceNote{Item: "gamma", Note: "n1", Placement: meeting.Placement{Speaker: delegate}},
 		meeting.EditNote{Item: "alpha", Note: "n1", Text: "Đề nghị làm rõ số liệu thu"},
 		meeting.RemoveNote{Item: "alpha", Note: "n1"},
 		meeting.CorrectSpeaker{Item: "alpha", Note: "n1", Speaker: chair, Reason: "Ghi nhầm"},
@@ -82,7 +86,7 @@ func TestConcurrentNotes(t *testing.T) { // [C30]
 
 	wantRefusal(t, w, secondSecretary, one, meeting.IDAlreadyUsed)
 	before, _ := w.state.Secretariat["alpha"].Note("a")
-	w.mustDo(t, secondSecretary, meeting.EditNote{Item: "alpha", Note: "a", Text: "Mốt"})
+	w.mustDo(t, secondSecretary, meeting.WriteNote{Item: "alpha", Note: "a", Text: "Mốt", Replaces: text.BaseOf("Một")})
 
 	after, _ := w.state.Secretariat["alpha"].Note("a")
 	if after.Text != "Mốt" ||
@@ -93,7 +97,7 @@ func TestConcurrentNotes(t *testing.T) { // [C30]
 		t.Errorf("corrected: %+v", after)
 	}
 
-	w.mustDo(t, secretary, meeting.RemoveNote{Item: "alpha", Note: "b"})
+	w.mustDo(t, secretary, meeting.RemoveNote{Item: "alpha", Note: "b", Replaces: text.BaseOf("Hai")})
 	if gone := w.mustDo(t, secondSecretary, meeting.RemoveNote{Item: "alpha", Note: "b"}); len(gone) != 0 {
 		t.Error("removed twice")
 	}
@@ -134,6 +138,12 @@ func genSecretariatField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	switch typ {
 	case reflect.TypeFor[secretariat.NoteID]():
 		v = rapid.SampledFrom([]secretariat.NoteID{"", "n1", "n1", "n2", "n2", "no such"}).Draw(t, field)
+	case reflect.TypeFor[text.Base]():
+		v = rapid.SampledFrom([]text.Base{"", text.BaseOf("Một"), text.BaseOf("Hai"), "odd"}).Draw(t, field)
+	case reflect.TypeFor[entry.Source]():
+		v = rapid.SampledFrom([]entry.Source{{}, {}, {}, {Evidence: entry.Phone, At: meetingStartTime}, {Evidence: "odd"}}).Draw(t, field)
+	case reflect.TypeFor[secretariat.Fact]():
+		v = rapid.SampledFrom([]secretariat.Fact{secretariat.FactReply, secretariat.FactItem, secretariat.FactConclusion}).Draw(t, field)
 	case reflect.TypeFor[secretariat.ServiceRequestID]():
 		v = rapid.SampledFrom([]secretariat.ServiceRequestID{"", "c1", "c1", "c2", "c2", "c3"}).Draw(t, field)
 	case reflect.TypeFor[secretariat.AnnouncementID]():

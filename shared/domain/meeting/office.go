@@ -22,6 +22,7 @@ var _ = declare(command[FollowOffice]{byServer: (*decision).followOffice})
 // of single items, unless p is a guest of the whole meeting.
 func (p Participant) WithDetailsOf(r roster.Person) Participant {
 	p.Person = r.ID
+	p.HasNoAccount = false
 	if r.IsOutsider() {
 		p.Member = false
 		p.Chairman = false

@@ -117,7 +117,7 @@ func (s State) OfficialRefs() []OfficialRef {
 
 // isHeading reports whether an item only groups its sub-items, so that a notice would have nothing to say about it.
 func (s State) isHeading(id ItemID) bool {
-	return len(s.Contents[id].Conclusions)+len(s.Contents[id].Votes) == 0 && len(s.SubItems(id)) > 0
+	return !s.Contents[id].HasConclusion() && len(s.Contents[id].Votes) == 0 && len(s.SubItems(id)) > 0
 }
 
 // isUnusedHeading reports whether an item is a bare heading that has never run and has no notes.
@@ -222,7 +222,7 @@ func adoptedTitle(draft string) string {
 // NeedsOfficial reports whether the dossier is incomplete without a document. Many meetings do without the other kinds.
 // A council decides by resolution, and needs no notice of conclusions.
 func (s State) NeedsOfficial(ref OfficialRef) bool {
-	if ref.Item != "" && !s.Items[ref.Item].WasDiscussed() {
+	if ref.Item != "" && !s.WasConsidered(ref.Item) {
 		return false
 	}
 	if ref.Type == official.Notice && !ref.IsAdded() && s.Address == Deputy {
@@ -230,7 +230,7 @@ func (s State) NeedsOfficial(ref OfficialRef) bool {
 	}
 
 	return ref.Type == official.Minutes || ref.Type == official.Resolution || ref.Type == official.OpinionSummary || ref.IsAdded() ||
-		slices.ContainsFunc(s.ItemsConcludedIn(ref), func(id ItemID) bool { return len(s.Contents[id].Conclusions) > 0 })
+		slices.ContainsFunc(s.ItemsConcludedIn(ref), func(id ItemID) bool { return s.Contents[id].HasConclusion() })
 }
 
 // WasDiscussed reports whether the item was ever the running one.

@@ -142,6 +142,8 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 		return newRefusal(NotFound, "key")
 	case !validHash(c.TextDigest):
 		return newRefusal(Invalid, "text_digest")
+	case slices.ContainsFunc(o.state.Review(o.ref), func(p Problem) bool { return p.Kind.BlocksSubmission() }):
+		return newRefusal(NeedsReview, "review")
 	}
 
 	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File), o.checkNotErased(c.Source)); err != nil {

@@ -42,6 +42,9 @@ type Participant struct {
 	// WholeMeetingGuest marks a guest who is invited to the whole meeting instead of single items. Such a guest has no
 	// role and is not a member, and so reads documents and checks in like a delegate.
 	WholeMeetingGuest bool `json:"whole_meeting_guest,omitempty"`
+	// HasNoAccount marks a person who is not on the roster. The secretary chooses the ID and types the name, and enters all that the
+	// person does (SPEC [C57]).
+	HasNoAccount bool `json:"has_no_account,omitempty"`
 }
 
 // IsGuest reports whether the participant is a guest of single items or of the whole meeting. A guest votes only if
@@ -54,7 +57,7 @@ func (p Participant) HasRole(role Role) bool { return slices.Contains(p.Roles, r
 // Commands on participants. Only the meeting's secretaries may send them.
 type (
 	// SetParticipant adds or changes a participant. The server fills in name, position, unit and order from the
-	// roster. In a closed meeting it can only fill a Vacancy.
+	// roster. In a closed meeting it can only fill a Vacancy, or complete the list of those who attended.
 	SetParticipant struct {
 		Participant Participant `json:"participant"`
 	}
@@ -88,14 +91,15 @@ var (
 		decide:     (*decision).setParticipant,
 		by:         (*decision).requireSecretary,
 		purposes:   meetingsAndPolls,
-		whenClosed: (*decision).fillVacancy,
+		whenClosed: (*decision).setParticipantAfterClose,
 		inPoll:     (*decision).checkPollParticipant,
 	})
 	_ = declare(command[RemoveParticipant]{
-		decide:   func(d *decision, c RemoveParticipant) error { return d.removeParticipant(c.Person) },
-		by:       (*decision).requireSecretary,
-		purposes: meetingsAndPolls,
-		inPoll:   (*decision).checkPollRemoval,
+		decide:     func(d *decision, c RemoveParticipant) error { return d.removeParticipant(c.Person) },
+		whenClosed: (*decision).removeParticipantAfterClose,
+		by:         (*decision).requireSecretary,
+		purposes:   meetingsAndPolls,
+		inPoll:     (*decision).checkPollRemoval,
 	})
 )
 
@@ -108,6 +112,9 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	old, exists := d.state.People[p.Person]
 	if exists && old.equal(p) {
 		return nil
+	}
+	if was, known := d.state.Person(p.Person); p.HasNoAccount && ((known && !was.HasNoAccount) || d.actor.RemovedFromRoster[p.Person]) {
+		return newRefusal(IDAlreadyUsed, "person")
 	}
 	if !exists && len(d.state.People) >= MaxParticipants {
 		return newRefusal(TooMany, "participants")
@@ -131,6 +138,54 @@ func (d *decision) setParticipant(c SetParticipant) error {
 
 	d.emit("", ParticipantSet{p})
 	return nil
+}
+
+// setParticipantAfterClose adds somebody who attended, or corrects the details of a person without an account. Any other command must
+// fill a vacancy. A standing body gets no further member.
+func (d *decision) setParticipantAfterClose(c SetParticipant) error {
+	p := c.Participant
+	old, takesPart := d.state.People[p.Person]
+	hasPowers := slices.ContainsFunc(p.Roles, func(r Role) bool { return r != Guest }) || p.Chairman || (p.Member && d.state.Body != "")
+	keepsRoles := slices.Equal(p.Roles, old.Roles) && p.Member == old.Member && p.Chairman == old.Chairman && p.StandInFor == old.StandInFor
+	isAttendee := (!takesPart && !hasPowers) || (old.HasNoAccount && keepsRoles) || (takesPart && old.equal(p))
+	if !isAttendee || d.state.Purpose != ForMeeting {
+		return d.fillVacancy(c)
+	}
+
+	if err := d.requireSecretary(c); err != nil {
+		return err
+	}
+	if !old.equal(p) && d.state.areMinutesApproved("") {
+		return newRefusal(MinutesApproved, "minutes")
+	}
+
+	return d.setParticipant(c)
+}
+
+// removeParticipantAfterClose takes back a name that was listed by mistake. The person has no role, is no member of a standing body,
+// and the record has nothing about them but their absence.
+func (d *decision) removeParticipantAfterClose(c RemoveParticipant) error {
+	s := d.state
+	p, takesPart := s.People[c.Person]
+	isOnRecord := s.hasVote(func(v Voting) bool { return slices.Contains(v.Roll.People(), c.Person) })
+	for i := range s.Sittings {
+		isOnRecord = isOnRecord || s.AttendanceAt(i + 1)[c.Person].Attended || len(s.actionsIn(i + 1)[c.Person]) > 0
+	}
+
+	switch {
+	case s.Purpose != ForMeeting:
+		return newRefusal(BadState, string(Closed))
+	case d.requireSecretary(c) != nil:
+		return d.requireSecretary(c)
+	case !takesPart:
+		return nil
+	case s.areMinutesApproved(""):
+		return newRefusal(MinutesApproved, "minutes")
+	case isOnRecord || len(p.Roles) > 0 || (p.Member && s.Body != ""):
+		return newRefusal(InUse, "person")
+	}
+
+	return d.removeParticipant(c.Person)
 }
 
 func (d *decision) removeParticipant(who PersonID) error {
@@ -215,6 +270,9 @@ func (p Participant) checkRoles() error {
 	if p.HasRole(Projector) && len(p.Roles) > 1 {
 		return newRefusal(Invalid, "roles")
 	}
+	if p.HasNoAccount && (p.HasRole(Secretary) || p.HasRole(Projector)) {
+		return newRefusal(Invalid, "roles")
+	}
 	if p.HasRole(Guest) && (p.HasRole(Chair) || p.HasRole(Secretary)) {
 		return newRefusal(Invalid, "roles")
 	}
@@ -241,6 +299,7 @@ func (p Participant) equal(q Participant) bool {
 		p.Chairman == q.Chairman &&
 		p.StandInFor == q.StandInFor &&
 		p.WholeMeetingGuest == q.WholeMeetingGuest &&
+		p.HasNoAccount == q.HasNoAccount &&
 		slices.Equal(p.Roles, q.Roles)
 }
 

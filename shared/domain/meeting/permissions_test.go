@@ -77,6 +77,7 @@ func sampleCommands() []meeting.Command {
 		sampleConclusionCommands(),
 		sampleOfficialCommands(),
 		sampleNoteCommands(),
+		sampleEntryCommands(),
 		sampleSubmissionCommands(),
 		sampleServiceCommands(),
 		sampleVoteCommands(liveResultsVoteID),
@@ -151,6 +152,7 @@ func statesByPhase(t *testing.T) (names []string, states map[string]meeting.Stat
 	w.mustDo(t, secretary, meeting.TakeNote{Item: "alpha", Note: "n1", Text: "Đề nghị làm rõ số liệu"})
 	w.mustDo(t, invitedPerson, meeting.RequestService{Call: "c1", Type: secretariat.ServiceKindWater})
 	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Thống nhất phương án 1"})
+	w.mustDo(t, member, objectionToTurn("o1", "n1"))
 	note("open", w.state)
 	w.mustDo(t, chair, meeting.PauseSitting{}) // it ends the speech
 	w.mustDo(t, member, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
@@ -158,6 +160,10 @@ func statesByPhase(t *testing.T) (names []string, states map[string]meeting.Stat
 	w.mustDo(t, chair, meeting.EndSitting{})
 	note("adjourned", w.state)
 	w.mustDo(t, chair, meeting.Close{})
+	w.mustDo(t, secretary, meeting.AnswerObjection{ID: "o1", Item: "alpha", Text: "Đã sửa"})
+	for _, who := range []meeting.PersonID{member, invitedPerson} {
+		w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: who, As: attendance.Present})
+	}
 	submitSampleDocuments(t, w)
 	note("closed", w.state)
 
@@ -267,6 +273,8 @@ func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (
 		return "=", "[C12]"
 	case slices.Contains(noteCommandKinds, c.Kind()) && phase != "draft":
 		return "", "[C30]"
+	case phase == "closed" && slices.Contains(writeUpCommandKinds, c.Kind()):
+		return "", "[C54]"
 	case phase == "closed" && slices.Contains(commandKindsAllowedAfterClose, c.Kind()):
 		return "", "[C33]"
 	case phase == "closed" && c.Kind() == meeting.SetDocumentHandling{}.Kind():

@@ -207,7 +207,7 @@ var refusalCodes = []meeting.Code{
 	meeting.IDAlreadyUsed, meeting.ChangedSinceRead, meeting.SpeakerListIsClosed, meeting.NeedsReason, meeting.NoChair,
 	meeting.InUse,
 	meeting.MinutesApproved, meeting.OutsideSitting, meeting.PersonPresided, meeting.PersonVoted, meeting.PersonSpoke,
-	meeting.PersonTookNotes, meeting.SpeakerWasAbsent, meeting.UnknownKind,
+	meeting.PersonTookNotes, meeting.NeedsConsent, meeting.NeedsReview, meeting.HasProceedings, meeting.UnknownKind,
 	meeting.VoteIsOpen, meeting.NotPresent, meeting.ArrivedTooLate, meeting.SeatTaken, meeting.Recused,
 	meeting.MarkedAway,
 	meeting.RollDiffersFromBody, meeting.RuleOfOtherBody, meeting.TellerIneligible, meeting.MatterSettled,

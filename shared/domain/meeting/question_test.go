@@ -1,7 +1,6 @@
 package meeting_test
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -259,7 +258,7 @@ func TestSpeechOfAnAbsentMemberIsReported(t *testing.T) {
 		w.mustDo(t, secondSecretary, c)
 	}
 
-	if got := w.state.SpokeWhileAbsent(); !slices.Equal(got, []meeting.PersonID{member}) {
+	if got := problemsOfKind(w, meeting.AbsentSpeaker); len(got) != 1 || got[0].Person != member {
 		t.Errorf("got %v", got)
 	}
 }

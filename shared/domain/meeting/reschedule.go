@@ -78,7 +78,13 @@ func (d *decision) reschedule(c Reschedule) error {
 }
 
 func (d *decision) changeDescription(c Describe) error {
-	return d.describe(c.applyTo(d.state.Description), "")
+	old := d.state.Description
+	desc := c.applyTo(old)
+	keepsTimeAndBody := desc.Starts.Equal(old.Starts) && desc.Ends.Equal(old.Ends) && desc.Body == old.Body
+	if d.state.Phase == Closed && !keepsTimeAndBody {
+		return newRefusal(BadState, string(Closed))
+	}
+	return d.describe(desc, "")
 }
 
 // describe decides both Describe and Reschedule, so that a new start has the same effects whichever command sets it.
@@ -223,7 +229,7 @@ func dateInVietnam(t time.Time) time.Time {
 // stores the previous values in Rescheduled, so that invitees can see the change. It drops check-ins that are too
 // early for the new start, because those people would otherwise appear as present and could not check in again.
 func (s State) applyNewDescription(b Described, at time.Time) State {
-	if s.Exists() && s.Phase != Draft && !s.hasSameSchedule(b.Description) {
+	if s.Exists() && s.Phase != Draft && s.Phase != Closed && !s.hasSameSchedule(b.Description) {
 		s.Rescheduled = s.rescheduleRecord(b, at)
 	}
 

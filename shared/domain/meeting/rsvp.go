@@ -44,6 +44,7 @@ type (
 	// or a secretary responds for them. The response can change until the meeting is closed. Invitees who decline must
 	// give a reason; a stand-in needs a name.
 	GiveRSVP struct {
+		Entered
 		Person   PersonID  `json:"person,omitempty"`
 		Reply    RSVPReply `json:"reply"`
 		Reason   string    `json:"reason,omitempty"`

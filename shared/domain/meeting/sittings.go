@@ -64,6 +64,8 @@ type (
 		Presiding PersonID          `json:"presiding"`
 		Quorum    attendance.Quorum `json:"quorum,omitzero"`
 		Rule      poll.Rule         `json:"rule,omitzero"`
+		// At is when the sitting opened, if a secretary has entered that. Zero means the time of the event.
+		At time.Time `json:"at,omitzero"`
 	}
 	// SittingPaused starts a break. Until is its planned end, if any.
 	SittingPaused struct {
@@ -202,6 +204,11 @@ func (d *decision) endSitting(c EndSitting) error {
 		return newRefusal(BadState, "the sitting has begun")
 	}
 
+	return d.adjourn(c.Undo)
+}
+
+// adjourn ends the sitting in progress.
+func (d *decision) adjourn(isUndo bool) error {
 	if err := d.checkVotesFinished(d.state.Current, false); err != nil {
 		return err
 	}
@@ -210,7 +217,7 @@ func (d *decision) endSitting(c EndSitting) error {
 	}
 
 	d.suspendRunningItem()
-	d.emit("", SittingEnded{c.Undo})
+	d.emit("", SittingEnded{isUndo})
 	return nil
 }
 
@@ -286,10 +293,10 @@ func (s State) applyPhaseEvent(e Event) State {
 		}
 	case SittingStarted:
 		s.Phase = Open
-		s.Attendance = s.recentAttendance(e.At)
+		s.Attendance = s.recentAttendance(cmp.Or(b.At, e.At))
 		s.Presiding = b.Presiding
 		s.Sittings = append(slices.Clip(s.Sittings), Sitting{
-			Started:  e.At,
+			Started:  cmp.Or(b.At, e.At),
 			Presided: []PersonID{b.Presiding},
 			Quorum:   b.Quorum,
 			Rule:     b.Rule,
@@ -317,6 +324,7 @@ func (s State) applyPhaseEvent(e Event) State {
 		s.ResumesAt = time.Time{}
 		s = s.withLastSitting(func(x *Sitting) { x.Ended = e.At })
 	case MeetingClosed:
+		s = s.withItemsEndedAutomatically(e.At)
 		s = s.archiveAttendance()
 		s.Phase = Closed
 		s.ResumesAt = time.Time{}

@@ -94,6 +94,8 @@ type State struct {
 	Items    map[ItemID]AgendaItem    `json:"items"`
 	Current  ItemID                   `json:"current,omitempty"` // the running item
 	Sittings []Sitting                `json:"sittings,omitempty"`
+	// RecordedOrder is the order in which a secretary says that the items were taken, or nil; see ItemsInOrderTaken.
+	RecordedOrder []ItemID `json:"recorded_order,omitempty"`
 	// Presiding is who presides now or, between sittings, who presided last.
 	Presiding PersonID `json:"presiding,omitempty"`
 	// ResumesAt is the planned end of the break, or zero if there is no break or its end is unknown. ProjectorView is
@@ -173,4 +175,4 @@ func (s State) Exists() bool { return s.Phase != "" }
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 30
+const ReducerVersion = 31

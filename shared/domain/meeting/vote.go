@@ -135,6 +135,10 @@ type Voting struct {
 	Closed          time.Time  `json:"closed,omitzero"`
 	CancelledAt     time.Time  `json:"cancelled_at,omitzero"`
 	Cause           CloseCause `json:"cause,omitempty"`
+	// Sitting is the number of the sitting for which a secretary has recorded the count, or 0; see State.SittingOfVote. If
+	// IsTimeUnknown, Opened and Closed only give the vote's place among the notes.
+	Sitting       int  `json:"sitting,omitempty"`
+	IsTimeUnknown bool `json:"is_time_unknown,omitempty"`
 	// Posed is when the question was displayed, or zero.
 	Posed time.Time `json:"posed,omitzero"`
 	// Key is the public key for a secret vote's ballots: a DER SubjectPublicKeyInfo in base64.

@@ -143,8 +143,9 @@ func TestMemberCannotOverruleTheRollCall(t *testing.T) { // [C20]
 func TestAnnulledHandCountAllowsACorrection(t *testing.T) { // [C37]
 	s := matterScript{newBodyOfSeven(t, 5), t}
 	s.hold(liveResultsVoteID, 3, 0, 0)
-	s.refuse(meeting.PersonVoted, correction("m5", attendance.Absent))
-	s.accept(annulOnAlpha(liveResultsVoteID), correction("m5", attendance.Absent))
+	absent := meeting.CorrectAttendance{Sitting: 1, Person: "m5", As: attendance.Absent}
+	s.refuse(meeting.NeedsReason, absent)
+	s.accept(annulOnAlpha(liveResultsVoteID), absent)
 }
 
 func TestSecondSittingWithAVoteCannotBeUndone(t *testing.T) {

@@ -158,11 +158,7 @@ func (d *decision) recordBallot(item ItemID, v Voting, who PersonID, ballot poll
 
 // autoCloseVote closes the vote if the current command cast its last missing ballot.
 func (d *decision) autoCloseVote(item ItemID, id VoteID) {
-	next := d.state
-	for _, e := range d.events {
-		next = Apply(next, e)
-	}
-
+	next := d.stateAfterEvents()
 	v, _ := next.Contents[item].FindVote(id)
 	// Attribute the closing to the server, not to the last voter.
 	by := d.actor.Person

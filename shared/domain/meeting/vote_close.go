@@ -288,6 +288,10 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 		return c.withVote(b.Vote, func(v *Voting) {
 			v.Corrections = append(slices.Clip(v.Corrections), ResultCorrection{Result: v.Result, Reason: b.Reason, At: e.At})
 			v.Result = b.Result
+			if len(b.Roll.Voters) > 0 {
+				v.Roll = b.Roll
+				v.AbsentAtOpening = b.Roll.Absent
+			}
 		})
 	case VoteAnnounced:
 		return c.withVote(b.Vote, func(v *Voting) {

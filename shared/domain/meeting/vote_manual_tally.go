@@ -35,6 +35,8 @@ type (
 		Vote   VoteID      `json:"vote"`
 		Result poll.Result `json:"result"`
 		Reason string      `json:"reason"`
+		// Roll replaces the vote's roll, unless it has no voters.
+		Roll poll.VoterRoll `json:"roll,omitzero"`
 	}
 )
 
@@ -147,6 +149,11 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 	if err != nil {
 		return err
 	}
+	return d.correctResult(c.Item, v, v.Roll, c.Tally, c.Reason)
+}
+
+// correctResult replaces the result of an announced manual tally by that of other counts, or of another roll.
+func (d *decision) correctResult(item ItemID, v Voting, roll poll.VoterRoll, tally poll.ManualTally, reason string) error {
 	if v.State != Announced || v.Cause != ClosedByManualTally {
 		return newRefusal(BadState, string(v.State))
 	}
@@ -154,23 +161,28 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 		return newRefusal(TooMany, "corrections")
 	}
 
-	reason, err := cleanVoteReason(c.Reason)
+	reason, err := cleanVoteReason(reason)
 	if err != nil {
 		return err
 	}
 
-	result, err := resultOfManualTally(v.Plan.Poll, v.Roll, c.Tally)
+	result, err := resultOfManualTally(v.Plan.Poll, roll, tally)
 	if err != nil {
 		return err
 	}
-	if !result.HasSameOutcome(v.Result) && d.state.Contents[c.Item].hasDependentVote(v) {
+	if !result.HasSameOutcome(v.Result) && d.state.Contents[item].hasDependentVote(v) {
 		return newRefusal(LaterVoteExists, "tally")
 	}
-	if err := d.checkFileCanBeAdopted(c.Item, v); err != nil && result.Verdict == poll.Passed && v.Result.Verdict != poll.Passed {
+	if err := d.checkFileCanBeAdopted(item, v); err != nil && result.Verdict == poll.Passed && v.Result.Verdict != poll.Passed {
 		return err
 	}
-	if !result.Equal(v.Result) {
-		d.emit(c.Item, VoteCorrected{Vote: c.Vote, Result: result, Reason: reason})
+
+	e := VoteCorrected{Vote: v.ID, Result: result, Reason: reason}
+	if !slices.Equal(roll.Present(), v.Roll.Present()) {
+		e.Roll = roll
+	}
+	if !result.Equal(v.Result) || len(e.Roll.Voters) > 0 {
+		d.emit(item, e)
 	}
 
 	return nil

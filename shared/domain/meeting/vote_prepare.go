@@ -64,9 +64,9 @@ func (VotePrepared) Kind() string     { return "vote.prepared" }
 func (VoteRemoved) Kind() string      { return "vote.removed" }
 
 var (
-	_ = declare(command[PrepareVote]{decide: (*decision).prepareVote})
-	_ = declare(command[RemoveVote]{decide: (*decision).removeVote})
-	_ = declare(command[AppointTellers]{decide: (*decision).appointTellers})
+	_ = declare(command[PrepareVote]{decide: (*decision).prepareVote, evenIf: closedUntilApproved})
+	_ = declare(command[RemoveVote]{decide: (*decision).removeVote, evenIf: closedUntilApproved})
+	_ = declare(command[AppointTellers]{decide: (*decision).appointTellers, evenIf: closedUntilApproved})
 )
 
 // requireMayPrepareVote checks that the actor may see the item and prepare its votes.
@@ -252,6 +252,10 @@ func (s State) checkTellers(item ItemID, p VotePlan, people []PersonID, attends 
 
 // attendedCount reports whether a person was in the room when a vote closed or, while it is open, is there now.
 func (s State) attendedCount(who PersonID, v Voting) bool {
+	if v.Sitting > 0 {
+		return s.atTimeOf(v).IsPresent(who)
+	}
+
 	for i, x := range s.Sittings {
 		if x.includes(v.Closed) {
 			a := s.AttendanceAt(i + 1)[who]

@@ -196,11 +196,7 @@ func (d *decision) updateRollOfOpenVote(c Command) error {
 		return nil
 	}
 
-	after := d.state
-	for _, e := range d.events {
-		after = Apply(after, e)
-	}
-
+	after := d.stateAfterEvents()
 	if !rulesOf(c).ignoresVoteBase && !after.voteBase(item, v.Plan).HasSameBase(d.state.voteBase(item, v.Plan)) {
 		return newRefusal(VoteIsOpen, c.Kind())
 	}

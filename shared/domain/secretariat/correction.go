@@ -5,11 +5,8 @@ import (
 	"time"
 )
 
-// Limits on corrections.
-const (
-	MaxCorrections      = 500 // of attendance per meeting, and of speakers per item
-	MaxCorrectionReason = 200 // runes
-)
+// MaxCorrectionReason is the maximum length of the reason for a correction, in runes.
+const MaxCorrectionReason = 200
 
 // Correction records who corrected a fact of the meeting, and why. Either Sitting or Note is set.
 type Correction struct {
@@ -26,9 +23,11 @@ type Correction struct {
 	At     time.Time `json:"at"`
 }
 
-// AddCorrection appends c. If c names a note, it also sets that note's speaker.
+// AddCorrection adds c, in place of an earlier correction of the same fact. If c names a note, it also sets that note's speaker.
 func (s State) AddCorrection(c Correction) State {
-	s.Corrections = append(slices.Clip(s.Corrections), c)
+	s.Corrections = append(slices.DeleteFunc(slices.Clone(s.Corrections), func(old Correction) bool {
+		return old.Sitting == c.Sitting && old.Note == c.Note && (c.Note != "" || old.Person == c.Person)
+	}), c)
 	if at := s.noteIndex(c.Note); at >= 0 {
 		s.Notes = slices.Clone(s.Notes)
 		s.NotesBytes -= s.Notes[at].size()

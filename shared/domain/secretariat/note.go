@@ -16,7 +16,7 @@ import (
 // Limits on notes.
 const (
 	MaxNotes     = 10000   // per meeting, over all items
-	MaxNoteText  = 2000    // runes per note
+	MaxNoteText  = 10_000  // runes per note
 	MaxNotesSize = 6 << 20 // bytes of one item's notes, as JSON
 )
 
@@ -26,18 +26,27 @@ type PersonID = roster.PersonID
 // NoteID identifies a note within its meeting.
 type NoteID string
 
-// Note is a secretary's timestamped note.
+// Note is one turn of a debate, as a secretary has written it down.
 type Note struct {
 	ID NoteID `json:"id"`
-	// At is when the words were spoken. Speaker is the person who was speaking then, if any.
-	At      time.Time `json:"at"`
-	Speaker PersonID  `json:"speaker,omitempty"`
-	By      PersonID  `json:"by"`
-	Text    string    `json:"text"`
+	// At is when the words were spoken. If IsTimeUnknown, it only gives the note's sitting and its place among the others.
+	At            time.Time `json:"at"`
+	IsTimeUnknown bool      `json:"is_time_unknown,omitempty"`
+	// Speaker is who spoke, or "". Unless IsStated, release 0.1.0 took that from the floor.
+	Speaker  PersonID `json:"speaker,omitempty"`
+	IsStated bool     `json:"is_stated,omitempty"`
+	By       PersonID `json:"by"`
+	Text     string   `json:"text"`
+	// HasConflict is true if Text keeps two writers' versions of a passage, and no secretary has reviewed it since.
+	HasConflict bool `json:"has_conflict,omitempty"`
 	// EditedAt and EditedBy record the last edit of the text.
 	EditedAt time.Time `json:"edited_at,omitzero"`
 	EditedBy PersonID  `json:"edited_by,omitempty"`
 }
+
+// IsBlank reports whether the note has neither speaker nor text. Such a note only says that a speech which the floor proposes was
+// not given.
+func (n Note) IsBlank() bool { return n.Speaker == "" && n.Text == "" }
 
 func (n Note) size() int {
 	data, err := json.Marshal(n)
@@ -62,11 +71,16 @@ type State struct {
 	Submissions       Submissions       `json:"submissions,omitempty"`
 	// Remarks holds the comments on official documents and the reasons for returning or correcting them, oldest first.
 	Remarks []official.Remark `json:"remarks,omitempty"`
-	// Corrections lists the corrections of the notes' speakers, oldest first. In the State of the whole meeting, it
-	// also lists the corrections of attendance.
+	// Corrections has the latest correction of each speaker that release 0.1.0 corrected. In the State of the whole meeting, it
+	// also has the latest of each person's attendance at each sitting.
 	Corrections []Correction `json:"corrections,omitempty"`
 	// Answers holds all answers to a request for written opinions.
 	Answers Answers `json:"answers,omitempty"`
+	// Entries lists what secretaries have entered for others, oldest first, and Objections what those people have objected to.
+	Entries    []Entry     `json:"entries,omitempty"`
+	Objections []Objection `json:"objections,omitempty"`
+	// EntriesReadAt holds when each person last read what was entered for them. It is set only in the State of the whole meeting.
+	EntriesReadAt map[PersonID]time.Time `json:"entries_read_at,omitempty"`
 }
 
 // Note returns the note with the given ID.
@@ -110,7 +124,7 @@ func (s State) AddNote(n Note) State {
 }
 
 // EditNote changes the text of a note and keeps its speaker and time.
-func (s State) EditNote(id NoteID, text string, by PersonID, now time.Time) State {
+func (s State) EditNote(id NoteID, text string, hasConflict bool, by PersonID, now time.Time) State {
 	at := s.noteIndex(id)
 	if at < 0 {
 		return s
@@ -120,6 +134,7 @@ func (s State) EditNote(id NoteID, text string, by PersonID, now time.Time) Stat
 	n := &s.Notes[at]
 	s.NotesBytes -= n.size()
 	n.Text = text
+	n.HasConflict = hasConflict
 	n.EditedAt = now
 	n.EditedBy = by
 	s.NotesBytes += n.size()

@@ -45,9 +45,9 @@ type CopyOptions struct {
 }
 
 func isUnfinished(s meeting.State, id meeting.ItemID) bool {
-	state := s.Items[id].State
-	isPending := state == meeting.Waiting || state == meeting.Suspended
-	return state == meeting.Postponed || (s.Phase == meeting.Closed && isPending)
+	outcome := s.ItemOutcome(id)
+	isPending := outcome == meeting.NotOpened || outcome == meeting.Unfinished
+	return outcome == meeting.WasPostponed || (s.Phase == meeting.Closed && isPending)
 }
 
 // isNeverCopied is true for withdrawn items, and for the review of tasks, whose list is out of date.

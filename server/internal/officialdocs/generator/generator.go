@@ -60,6 +60,11 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 	s.Item = itemID
 	item, _ := s.Meeting.Item(itemID)
 	setting := item.VoteSettings[voting.ID]
+	if setting.Voting.IsTimeUnknown {
+		voting.Opened = setting.Voting.Opened
+		voting.Closed = setting.Voting.Closed
+		voting.IsTimeUnknown = true
+	}
 
 	signer := func(p record.Person) Person {
 		if !s.nameablePersonFilter()(p) {

@@ -81,7 +81,7 @@ func (s MeetingData) noticeBody() []decree30.Block {
 	var parts []decree30.Block
 	add := func(id, heading string, blocks []decree30.Block) {
 		if len(blocks) > 0 {
-			if s.Item == "" { // the agenda's numbers would have gaps, because many items have no conclusion
+			if s.Item == "" { // the numbers of the minutes would have gaps, because many items have no conclusion
 				heading = number(len(parts)+1) + ". " + heading
 			}
 			parts = append(parts, decree30.BlockGroup{
@@ -94,7 +94,7 @@ func (s MeetingData) noticeBody() []decree30.Block {
 	for _, item := range s.Meeting.Items {
 		if s.Item == item.ID || (s.Item == "" && !item.Restricted) {
 			heading := item.Title
-			if s.Item != "" || item.Number != strconv.Itoa(len(parts)+1) {
+			if s.Item != "" {
 				heading += " (nội dung " + item.Number + " của chương trình)"
 			}
 			add("item "+string(item.ID), heading, s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
@@ -152,7 +152,7 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 	out = append(out, s.taskBlocks(item.ID, item.Conclusion.Text)...)
 
 	// A parent's outcome follows from those of its sub-items, which have their own sections.
-	hasOwnOutcome := item.Outcome != record.NotOpened && !s.hasSubItems(item)
+	hasOwnOutcome := item.Outcome != meeting.NotOpened && !s.hasSubItems(item)
 	if text := s.outcomeText(item); text != "" && (len(out) > 0 || hasOwnOutcome) {
 		out = append(out, paragraphPart("outcome", text))
 	}

@@ -69,7 +69,7 @@ func (s MeetingData) entriesIntro(item record.Item) []decree30.Block {
 	// A group of items may have one record, and a vote that is not announced has no entry.
 	isGrouped := item.Parent != "" || s.hasSubItems(item)
 	hasRecord := item.Reporter.Name != "" || item.Conclusion.Text != "" || len(item.VoteSettings) > 0
-	if item.Outcome != record.Finished || item.Kind == meeting.ItemOther || hasRecord || isGrouped {
+	if item.Outcome != meeting.Finished || item.Kind == meeting.ItemOther || hasRecord || isGrouped {
 		return nil
 	}
 
@@ -87,7 +87,7 @@ func itemHeading(item record.Item) string { return "Nội dung " + item.Number +
 // agenda item. It returns -1 if there is no such entry.
 func indexOfPostponementOrWithdrawal(item record.Item) int {
 	for i, e := range slices.Backward(item.Entries) {
-		if e.Change != nil && (item.Outcome == record.Postponed || item.Outcome == record.Withdrawn) {
+		if e.Change != nil && (item.Outcome == meeting.WasPostponed || item.Outcome == meeting.WasWithdrawn) {
 			return i
 		}
 	}
@@ -98,15 +98,15 @@ func indexOfPostponementOrWithdrawal(item record.Item) int {
 func (s MeetingData) outcomeText(item record.Item) string {
 	change := record.AgendaChange{To: meeting.Postponed}
 	switch item.Outcome {
-	case record.Finished:
+	case meeting.Finished:
 		return ""
-	case record.NotOpened:
+	case meeting.NotOpened:
 		return s.terms("Nội dung này chưa được đưa ra xem xét tại phiên họp.")
-	case record.Unfinished:
+	case meeting.Unfinished:
 		return "Nội dung này chưa xem xét xong."
-	case record.Withdrawn:
+	case meeting.WasWithdrawn:
 		change.To = meeting.Withdrawn
-	case record.Postponed:
+	case meeting.WasPostponed:
 	}
 
 	if last := indexOfPostponementOrWithdrawal(item); last >= 0 {

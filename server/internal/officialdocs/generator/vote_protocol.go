@@ -129,7 +129,9 @@ func (v Vote) contextBlocks() []decree30.Block {
 	to := x.Closed.In(v.Zone)
 
 	when := fmt.Sprintf("từ %s đến %s, %s", datefmt.LongTime(from), datefmt.LongTime(to), datefmt.LongDate(to))
-	if from.Truncate(time.Minute).Equal(to.Truncate(time.Minute)) {
+	if x.IsTimeUnknown {
+		when = datefmt.LongDate(to)
+	} else if from.Truncate(time.Minute).Equal(to.Truncate(time.Minute)) {
 		when = datefmt.LongTime(to) + ", " + datefmt.LongDate(to)
 	} else if !sameDay(from, to) {
 		when = fmt.Sprintf("từ %s, %s đến %s, %s",

@@ -15,9 +15,6 @@ type meetingRecordBuilder struct {
 	state    meeting.State
 	sittings []*sittingHistory
 	items    map[meeting.ItemID]*itemHistory
-	// doneItems are the items that were most recently marked as done, all at the time doneAt.
-	doneItems []*itemHistory
-	doneAt    time.Time
 
 	consultation consultationHistory
 }
@@ -72,6 +69,7 @@ func (b *meetingRecordBuilder) trackSitting(e meeting.Event) {
 		return
 	}
 
+	b.trackLateEntry(e)
 	sitting := b.currentSitting()
 	if sitting == nil {
 		return
@@ -123,18 +121,34 @@ func (b *meetingRecordBuilder) finish() Meeting {
 
 	b.addVoteRolls()
 	b.addCorrectedSpeakers()
+	numbers := s.NumbersInOrderTaken()
 	for i, sitting := range b.sittings {
-		out.Sittings = append(out.Sittings, sitting.finish(i+1, s.AttendanceAt(i+1)))
+		attended := s.AttendanceAt(i + 1)
+		renumberVisits(attended, s, numbers)
+		out.Sittings = append(out.Sittings, sitting.finish(i+1, s.Sittings[i], attended))
 	}
 
-	numbers := s.ItemNumbers()
-	for _, id := range s.Agenda {
+	for _, id := range s.ItemsInOrderTaken() {
 		out.Items = append(out.Items, b.finishItem(id, numbers[id], out.Sittings))
 	}
 
 	out.Notes = b.buildEntriesWithNotes(nil, "", out.Sittings)
 	out.markAbsentSpeakers()
 	return out
+}
+
+// renumberVisits gives the guests' visits the numbers that the items have in documents.
+func renumberVisits(attended map[meeting.PersonID]meeting.Attendance, s meeting.State, numbers map[meeting.ItemID]string) {
+	byAgendaNumber := map[string]string{}
+	for id, number := range s.ItemNumbers() {
+		byAgendaNumber[number] = numbers[id]
+	}
+
+	for _, a := range attended {
+		for i := range a.Visits {
+			a.Visits[i].ItemNumber = byAgendaNumber[a.Visits[i].ItemNumber]
+		}
+	}
 }
 
 func (m Meeting) markAbsentSpeakers() {

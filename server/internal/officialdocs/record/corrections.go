@@ -40,6 +40,43 @@ func (b *meetingRecordBuilder) trackCorrection(e meeting.Event) {
 	}
 }
 
+// trackLateEntry applies to the sittings what a secretary enters about them afterwards.
+func (b *meetingRecordBuilder) trackLateEntry(e meeting.Event) {
+	isClosed := b.state.Phase == meeting.Closed
+	for i, h := range b.sittings {
+		switch body := e.Body.(type) {
+		case meeting.SittingRecorded:
+			if body.Sitting != i+1 {
+				continue
+			}
+			h.wereChairsCorrected = true
+			for _, who := range body.Chairs {
+				p, _ := b.state.Person(who)
+				h.listIfMissing(p)
+			}
+		case meeting.ParticipantSet:
+			p := body.Participant
+			_, isListed := h.people[p.Person]
+			if p.HasNoAccount && isListed {
+				h.people[p.Person] = p
+			}
+			if _, wasKnown := h.atEnd.Person(p.Person); isClosed && !wasKnown && p.Member { // the meeting has no standing body
+				h.people[p.Person] = p
+				h.memberships[p.Person] = attendance.Span{}
+			}
+		case meeting.ParticipantRemoved:
+			if isClosed && b.state.Purpose == meeting.ForMeeting { // the name was listed by mistake
+				delete(h.people, body.Person)
+				delete(h.memberships, body.Person)
+			}
+		case meeting.Described:
+			if isClosed && h.atEnd.Place == b.sittings[len(b.sittings)-1].atEnd.Place {
+				h.atEnd.Place = body.Place
+			}
+		}
+	}
+}
+
 // listIfMissing adds a person who was not a participant at the time of the sitting, and so not a member either.
 func (h *sittingHistory) listIfMissing(p meeting.Participant) {
 	if _, listed := h.people[p.Person]; !listed {
@@ -51,19 +88,20 @@ func (h *sittingHistory) listIfMissing(p meeting.Participant) {
 // addCorrectedSpeakers lists the people to whom a secretary attributed a note, even if they were no longer participants.
 func (b *meetingRecordBuilder) addCorrectedSpeakers() {
 	for item, data := range b.state.Secretariat {
-		for id := range data.SpeakerCorrections() {
-			note, _ := data.Note(id)
+		corrected := data.SpeakerCorrections()
+		for _, note := range data.Notes {
+			_, isCorrected := corrected[note.ID]
 			p, known := b.state.Person(note.Speaker)
-			if n := b.state.SittingOfNote(item, note.At); known && n > 0 && n <= len(b.sittings) {
+			if n := b.state.SittingOfNote(item, note.At); (isCorrected || note.IsStated) && known && n > 0 && n <= len(b.sittings) {
 				b.sittings[n-1].listIfMissing(p)
 			}
 		}
 	}
 }
 
-// withCorrectedSpeakers returns an item's history with each speech attributed to the person who really gave it. If all
-// notes on a speech were attributed to one other person, the floor was recorded for the wrong person. That does not
-// apply if the other person spoke just before or after, because the notes were then typed early or late.
+// withCorrectedSpeakers returns an item's history with each speech attributed to the person who really gave it, by the
+// corrections of release 0.1.0. If all notes on a speech were attributed to one other person, the floor was recorded for the
+// wrong person. That does not apply if the other person spoke just before or after, because the notes were then typed early or late.
 func (b *meetingRecordBuilder) withCorrectedSpeakers(history []itemEvent, item meeting.ItemID) []itemEvent {
 	data := b.state.Secretariat[item]
 	corrected := data.SpeakerCorrections()
@@ -73,7 +111,7 @@ func (b *meetingRecordBuilder) withCorrectedSpeakers(history []itemEvent, item m
 
 	speakers := map[int][]meeting.PersonID{} // by speech, the speakers of its notes
 	for _, n := range data.Notes {
-		if i := speechIndexAt(history, n.At); i >= 0 && b.state.Contents[item].Floor.SpeakerAt(n.At) == history[i].speaker {
+		if i := speechIndexAt(history, n.At); !n.IsStated && i >= 0 && b.state.Contents[item].Floor.SpeakerAt(n.At) == history[i].speaker {
 			speakers[i] = append(speakers[i], n.Speaker)
 		}
 	}

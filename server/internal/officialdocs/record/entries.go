@@ -7,6 +7,7 @@ import (
 
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 )
 
 // buildEntriesWithNotes turns an item's history into entries, with the secretaries' notes attached to their speeches.
@@ -15,8 +16,27 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 	history = b.withCorrectedSpeakers(history, item)
 	notes := make([][]string, len(history))
 	corrected := b.state.Secretariat[item].SpeakerCorrections()
+	speechOfNote := b.speechesOfStatedNotes(history, item)
+	history = slices.Clone(history)
+
 	var loose []Entry
 	for _, n := range b.state.Secretariat[item].Notes {
+		if n.IsStated {
+			sitting := b.state.SittingOfNote(item, n.At)
+			if i, ok := speechOfNote[n.ID]; ok && history[i].speaker == n.Speaker {
+				notes[i] = append(notes[i], n.Text)
+				continue
+			} else if ok && len(notes[i]) == 0 {
+				history[i].speaker = "" // the floor was given to the wrong person
+			}
+
+			if !n.IsBlank() {
+				speech := Speech{Speaker: b.personAt(sitting, n.Speaker), Notes: []string{n.Text}}
+				loose = append(loose, Entry{At: n.At, Sitting: sitting, Speech: &speech})
+			}
+			continue
+		}
+
 		sitting := sittingAt(sittings, n.At)
 		i := speechIndexAt(history, n.At)
 		if _, is := corrected[n.ID]; is {
@@ -60,6 +80,23 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 	out = append(out, loose...)
 	slices.SortStableFunc(out, func(a, b Entry) int { return a.position().Compare(b.position()) })
 	return withUnansweredLast(out)
+}
+
+// speechesOfStatedNotes returns, by note, the index of the speech in an item's history that the note records.
+func (b *meetingRecordBuilder) speechesOfStatedNotes(history []itemEvent, item meeting.ItemID) map[secretariat.NoteID]int {
+	out := map[secretariat.NoteID]int{}
+	var until time.Time
+	for i, e := range slices.Backward(history) {
+		if e.speaker == "" {
+			continue
+		}
+		if n, ok := b.state.NoteOfSpeech(item, e.speaker, e.at, until); ok && n.IsStated {
+			out[n.ID] = i
+		}
+		until = e.at
+	}
+
+	return out
 }
 
 // withUnansweredLast moves each unanswered question behind the last answer of its sitting, so that no answer seems to be for it.
@@ -129,7 +166,12 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 		return nil
 	}
 
-	out := &Vote{Voting: v, Matter: content.MatterOf(v)}
+	out := &Vote{Voting: b.withStatedTime(v), Matter: content.MatterOf(v)}
+	out.Matter.Deciding = slices.Clone(out.Matter.Deciding)
+	for i, round := range out.Matter.Deciding {
+		out.Matter.Deciding[i] = b.withStatedTime(round)
+	}
+
 	if !v.WasAnnounced() || v.Plan.InAdvance || e.sitting == 0 {
 		return out
 	}
@@ -142,6 +184,22 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 
 	corrections := b.sittings[e.sitting-1].corrections
 	out.CountsStandIns = len(v.Roll.StandIns) > 0
+	if v.Sitting > 0 { // it was counted against the recorded attendance
+		date := meeting.VoteDated{Sitting: v.Sitting, At: v.Opened, IsTimeUnknown: v.IsTimeUnknown}
+		counted := v.Roll.Present()
+		present := b.state.RollForCount(item, v, date).Present()
+		for _, who := range v.Roll.People() {
+			switch wasCounted := slices.Contains(counted, who); {
+			case wasCounted == slices.Contains(present, who):
+			case wasCounted:
+				out.FoundAbsent = append(out.FoundAbsent, people[who])
+			default:
+				out.FoundPresent = append(out.FoundPresent, people[who])
+			}
+		}
+		return out
+	}
+
 	for _, who := range v.Roll.Present() {
 		c := corrections[who]
 		mayBeInManualTally := v.Cause == meeting.ClosedByManualTally && c.wasInRoom(v.Opened)
@@ -160,6 +218,16 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 	return out
 }
 
+// withStatedTime returns a vote as documents state it. If its time is not known, it has the opening of its sitting, for the date.
+func (b *meetingRecordBuilder) withStatedTime(v meeting.Voting) meeting.Voting {
+	if !b.state.HasKnownTime(v) {
+		v.Opened = b.state.Sittings[b.state.SittingOfVote(v)-1].Started
+		v.Closed = v.Opened
+		v.IsTimeUnknown = true
+	}
+	return v
+}
+
 // couldVoteIn reports whether the corrected attendance has the person in the room for a vote. Manual counts may be entered
 // long after the vote, so the person must also have been there at its opening.
 func (c attendanceCorrection) couldVoteIn(v meeting.Voting) bool {
@@ -169,7 +237,7 @@ func (c attendanceCorrection) couldVoteIn(v meeting.Voting) bool {
 // position is the time by which entries are ordered. A vote in the room follows what was recorded while it was
 // open, because its entry states the result.
 func (e Entry) position() time.Time {
-	if e.Vote != nil && !e.Vote.Plan.InAdvance && e.Vote.Closed.After(e.At) {
+	if e.Vote != nil && !e.Vote.Plan.InAdvance && !e.Vote.IsTimeUnknown && e.Vote.Closed.After(e.At) {
 		return e.Vote.Closed
 	}
 	return e.At

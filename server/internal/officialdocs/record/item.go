@@ -1,8 +1,10 @@
 package record
 
 import (
+	"cmp"
 	"maps"
 	"slices"
+	"sort"
 	"time"
 
 	"phonghop/shared/domain/attendance"
@@ -26,8 +28,6 @@ type itemHistory struct {
 	// calledToAnswer is the person who must answer the question that was called most recently. It is cleared the next
 	// time anyone is given the floor.
 	calledToAnswer meeting.PersonID
-	// wasEndedAutomatically is true if the item was last marked as done by starting another item or closing the meeting.
-	wasEndedAutomatically bool
 }
 
 // itemEvent is an Entry before names, notes and results are filled in. One of speaker, question, vote and change is
@@ -68,9 +68,11 @@ func (b *meetingRecordBuilder) item(id meeting.ItemID) *itemHistory {
 // trackItem adds an event to the history of its item.
 func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	next := itemEvent{at: e.At, sitting: b.currentSittingNumber()}
-	b.trackItemEnd(e)
 	switch body := e.Body.(type) {
 	case meeting.ItemStateSet:
+		if b.state.Phase == meeting.Closed {
+			next.sitting = len(b.sittings) // a secretary is writing it up
+		}
 		b.item(body.ID).setState(body.State, next)
 		b.item(body.ID).trackStop(body.State, next)
 	case meeting.ItemReasonSet:
@@ -108,7 +110,16 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 		h := b.item(e.Item)
 		next.vote = body.Vote // a manual tally that is entered again opens the vote again
 		h.entries = append(slices.DeleteFunc(h.entries, func(x itemEvent) bool { return x.vote == body.Vote }), next)
-	case meeting.ChairPassed, meeting.AudienceSet, meeting.ItemDetailsSet, meeting.ParticipantSet, meeting.ConclusionRecorded:
+	case meeting.VoteDated:
+		h := b.item(e.Item)
+		h.entries = slices.DeleteFunc(h.entries, func(x itemEvent) bool { return x.vote == body.Vote })
+		at := sort.Search(len(h.entries), func(i int) bool { return h.entries[i].at.After(body.At) })
+		h.entries = slices.Insert(h.entries, at, itemEvent{at: body.At, sitting: min(body.Sitting, len(b.sittings)), vote: body.Vote})
+	case meeting.ItemDetailsSet:
+		if h := b.item(e.Item); b.state.Phase == meeting.Closed && len(h.sittingNumbers) > 0 {
+			h.reporter = body.Details.Reporter
+		}
+	case meeting.ChairPassed, meeting.AudienceSet, meeting.ParticipantSet, meeting.ConclusionRecorded:
 	default:
 		return
 	}
@@ -126,31 +137,6 @@ func (h *itemHistory) endSpeech(at time.Time) {
 			}
 			return
 		}
-	}
-}
-
-// trackItemEnd records whether an item was ended by another action. The log has no flag for that, but
-// the events of one command are consecutive and have the same time.
-func (b *meetingRecordBuilder) trackItemEnd(e meeting.Event) {
-	set, isItemState := e.Body.(meeting.ItemStateSet)
-	_, isClosing := e.Body.(meeting.MeetingClosed)
-	if !isItemState && !isClosing {
-		return
-	}
-	if !e.At.Equal(b.doneAt) {
-		b.doneItems = nil
-	}
-
-	if isClosing || set.State == meeting.Running {
-		for _, h := range b.doneItems {
-			h.wasEndedAutomatically = true
-		}
-	}
-
-	if set.State == meeting.Done {
-		b.item(set.ID).wasEndedAutomatically = false
-		b.doneItems = append(b.doneItems, b.item(set.ID))
-		b.doneAt = e.At
 	}
 }
 
@@ -174,7 +160,7 @@ func (b *meetingRecordBuilder) trackRunningItem(e meeting.Event) {
 
 	h.reporter = b.state.ItemDetails(id).Reporter
 	// A conclusion stays with its chair after a hand-over, unless the new chair continues the item.
-	if set, _ := e.Body.(meeting.ItemStateSet); len(b.state.Contents[id].Conclusions) == 0 || e.Item == id || set.ID == id {
+	if set, _ := e.Body.(meeting.ItemStateSet); !b.state.Contents[id].HasConclusion() || e.Item == id || set.ID == id {
 		h.chair = b.state.Presiding
 	}
 
@@ -313,6 +299,9 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 
 func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sittings []Sitting) Item {
 	h := b.item(id)
+	entries := b.buildEntriesWithNotes(h.entries, id, sittings)
+	b.addUntappedFacts(id, entries)
+
 	details := b.state.ItemDetails(id)
 	out := Item{
 		ID:         id,
@@ -333,8 +322,8 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 		out.Audience = b.state.Items[id].Audience
 	}
 
-	out.Entries = b.buildEntriesWithNotes(h.entries, id, sittings)
-	out.Outcome = b.outcome(id)
+	out.Entries = entries
+	out.Outcome = b.state.ItemOutcome(id)
 	out.Documents = b.state.Contents[id].Documents
 
 	out.VoteSettings = b.voteSettings(id, sittings)
@@ -344,8 +333,7 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 		}
 	}
 
-	isSetAside := out.Outcome == Postponed || out.Outcome == Withdrawn
-	if out.Outcome == NotOpened || (isSetAside && !b.wasTreated(id)) {
+	if !b.state.WasConsidered(id) {
 		out.Sittings = nil
 		out.Chair = Person{}
 	}
@@ -370,76 +358,59 @@ func (b *meetingRecordBuilder) reporterOf(h *itemHistory, numbers []int, sitting
 	return Person{}
 }
 
-func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
-	item := b.state.Items[id]
-	switch item.State {
-	case meeting.Postponed:
-		return Postponed
-	case meeting.Withdrawn:
-		return Withdrawn
-	case meeting.Done:
-		isFormality := item.Kind == meeting.ItemOther // such as the opening words, which may take less than a minute
-		if !b.item(id).wasEndedAutomatically || isFormality || b.wasTreated(id) || b.conclusion(id).Text != "" {
-			return Finished
-		} // otherwise it was opened by mistake
-	case meeting.Running:
-		return Unfinished
-	case meeting.Waiting, meeting.Suspended:
-	}
-
-	out := b.outcomeOfParent(b.state.SubItems(id))
-	if out == NotOpened && b.wasTreated(id) {
-		out = Unfinished
-	}
-
-	// A chair may forget to open an agenda item, or may close the meeting without finishing the item. If the item has
-	// a conclusion, treat it as finished anyway. Approval does not matter, because approving the minutes approves it too.
-	if b.conclusion(id).Text != "" && (out == NotOpened || b.state.Phase == meeting.Closed) {
-		return Finished
-	}
-
-	return out
-}
-
-// wasTreated reports whether an agenda item was really discussed. An item that was opened only briefly, by mistake,
-// does not count.
-func (b *meetingRecordBuilder) wasTreated(id meeting.ItemID) bool {
+// addUntappedFacts completes an item's history from what the secretary has written, for the sittings in which nobody opened it.
+func (b *meetingRecordBuilder) addUntappedFacts(id meeting.ItemID, entries []Entry) {
 	h := b.item(id)
-	hasContent := len(b.state.Secretariat[id].Notes) > 0 || slices.ContainsFunc(h.entries, func(e itemEvent) bool {
-		if e.arrivedEarly {
-			q, _ := b.state.Contents[id].Floor.Question(e.question)
-			return q.Stands() && q.State != floor.Asked
+	s := b.state
+	if len(s.Sittings) == 0 || !s.WasConsidered(id) {
+		return
+	}
+
+	var last Entry
+	wasTapped := len(h.sittingNumbers) > 0
+	for _, e := range entries {
+		if e.Sitting > 0 && (e.Speech != nil || (e.Vote != nil && !e.Vote.Plan.InAdvance)) {
+			h.sittingNumbers = append(h.sittingNumbers, e.Sitting)
+			last = e
 		}
-		return e.change == nil && e.sitting > 0
-	})
-
-	return len(h.sittingNumbers) > 0 && (hasContent || b.state.Items[id].TimeSpent >= meeting.TimeToCorrectWrongAgendaItem)
-}
-
-// outcomeOfParent derives the outcome of an agenda item from the outcomes of its sub-items. It returns NotOpened if the
-// item has no sub-items.
-func (b *meetingRecordBuilder) outcomeOfParent(children []meeting.ItemID) Outcome {
-	opened, pending := false, false
-	for _, id := range children {
-		outcome := b.outcome(id)
-		opened = opened || outcome == Finished || outcome == Unfinished || b.wasTreated(id)
-		pending = pending || outcome == NotOpened || outcome == Unfinished
+	}
+	if len(h.sittingNumbers) == 0 && len(s.Sittings) == 1 {
+		h.sittingNumbers = []int{1}
 	}
 
-	switch {
-	case !opened:
-		return NotOpened
-	case pending:
-		return Unfinished
+	slices.Sort(h.sittingNumbers)
+	h.sittingNumbers = slices.Compact(h.sittingNumbers)
+	if len(h.sittingNumbers) == 0 {
+		return
 	}
 
-	return Finished
+	number := h.sittingNumbers[len(h.sittingNumbers)-1]
+	openedAt, wasOpened := h.openedAtBySitting[number]
+	if !wasOpened || b.sittings[number-1].wereChairsCorrected {
+		x := s.Sittings[number-1]
+		h.chair = x.ChairAt(cmp.Or(last.At, openedAt))
+		h.concludedBy = Person{}
+		if len(x.Presided) > 1 && openedAt.IsZero() && s.ItemTakenAt(id).IsZero() {
+			h.chair = "" // it may have been any of them
+		}
+	}
+
+	reporter := s.ItemDetails(id).Reporter
+	if slices.ContainsFunc(entries, func(e Entry) bool { return e.Speech != nil && e.Speech.Speaker.Person == reporter }) {
+		h.reporter = reporter
+	}
+
+	for who := range s.People {
+		if (!wasTapped || who == h.chair) && (s.MaySeeItem(who, id) || slices.Contains(s.Items[id].Audience, who)) {
+			h.audience[who] = true
+		}
+	}
 }
 
 func (b *meetingRecordBuilder) conclusion(id meeting.ItemID) Conclusion {
 	c, _ := b.state.Contents[id].Conclusion()
 	out := Conclusion{Text: c.Text, IsApproved: !c.ApprovedAt.IsZero()}
-	if h := b.item(id); out.IsApproved {
+	if h := b.item(id); out.IsApproved && h.concludedBy.Person != "" {
 		out.Chair = h.concludedBy
 	} else if c.Text != "" && h.audience[h.chair] {
 		out.Chair = b.lastChairOf(h)

@@ -30,7 +30,7 @@ type Meeting struct {
 	Invitation Invitation
 	// Sittings lists the sittings in chronological order. It omits a sitting whose opening was undone.
 	Sittings []Sitting
-	// Items are in agenda order.
+	// Items are in the order of meeting.State.ItemsInOrderTaken, and numbered in that order.
 	Items []Item
 	// Notes are the secretaries' notes that belong to no item, oldest first.
 	Notes []Entry
@@ -118,18 +118,6 @@ type Attendee struct {
 	NamedStandIn Person
 }
 
-// Outcome is the progress that the meeting made on an agenda item, for example not opened or finished.
-type Outcome int
-
-// Values of Outcome.
-const (
-	NotOpened  Outcome = iota // never opened, or opened only by mistake
-	Unfinished                // opened, and still running or suspended
-	Finished
-	Postponed
-	Withdrawn
-)
-
 // Item is the record of one agenda item.
 type Item struct {
 	ID                  meeting.ItemID
@@ -142,9 +130,9 @@ type Item struct {
 	Restricted bool
 	// Audience lists who could see the item while it was running, or who can see it now if it never ran.
 	Audience []meeting.PersonID
-	// Sittings are the numbers of the sittings in which the item was opened, ascending.
+	// Sittings are the numbers of the sittings in which the item was considered, ascending.
 	Sittings []int
-	// Chair presided when the item last ran. It is zero if the item never ran.
+	// Chair presided when the item was last considered. It is zero if it never was, or if that is not known.
 	Chair Person
 	// Reporter presented the item. It is zero if the item was not opened, or if the planned reporter was absent, had
 	// left or had not yet arrived.
@@ -154,7 +142,7 @@ type Item struct {
 	// Entries is everything that happened to the item, oldest first.
 	Entries    []Entry
 	Conclusion Conclusion
-	Outcome    Outcome
+	Outcome    meeting.Outcome
 	// VoteSettings has an entry for every vote that was opened, announced or not.
 	VoteSettings map[meeting.VoteID]VoteSetting
 }
@@ -172,7 +160,7 @@ func (i Item) Votes() (out []Vote) {
 // Entry is one thing that happened to an item. Exactly one of its pointers is set.
 type Entry struct {
 	At time.Time
-	// Sitting is the number of the sitting in progress at that time, or 0 if there was none.
+	// Sitting is the number of the sitting that it belongs to, or 0 if there is none.
 	Sitting  int
 	Speech   *Speech
 	Question *Question
@@ -237,7 +225,7 @@ type Conclusion struct {
 	// document approves it.
 	Text       string
 	IsApproved bool
-	// Chair presided when the item last ran or, for an approved text, when it last ran before the approval. It is zero if the
-	// item had not run, or if that person could not see it.
+	// Chair is as Item.Chair or, for an approved text, who presided when the item last ran before the approval. It is zero if that
+	// person could not see the item.
 	Chair Person
 }

@@ -15,6 +15,8 @@ type sittingHistory struct {
 	pausedAt       time.Time // zero unless a break is in progress
 	breaks         time.Duration
 	firstItemAt    time.Time // zero until an item has started
+	// wereChairsCorrected is true if a secretary has recorded who presided, so that taps do not tell it.
+	wereChairsCorrected bool
 	// stateWithLatestReplies is a state of the meeting from after the sitting, if there is one. The reasons for
 	// absence in its invitation replies also apply to this sitting.
 	stateWithLatestReplies meeting.State
@@ -79,14 +81,14 @@ func (h *sittingHistory) setMembership(who meeting.PersonID, isMember bool, at t
 	}
 }
 
-// finish returns the record of the sitting. attended includes later corrections.
-func (h *sittingHistory) finish(number int, attended map[meeting.PersonID]meeting.Attendance) Sitting {
-	stored := h.atEnd.Sittings[number-1]
+// finish returns the record of the sitting. stored and attended include later corrections.
+func (h *sittingHistory) finish(number int, stored meeting.Sitting, attended map[meeting.PersonID]meeting.Attendance) Sitting {
 	out := Sitting{Number: number, Place: h.atEnd.Place, Started: stored.Started, Ended: stored.Ended, Breaks: h.breaks}
 	if h.atEnd.Starts.After(h.atStart.ArrivalDeadline()) { // it was rescheduled meanwhile, so a new place is for the next sitting
 		out.Place = h.atStart.Place
 	}
 
+	h.atStart.Sittings = []meeting.Sitting{stored} // so that arrivals are judged by the recorded opening
 	for _, who := range stored.Presided {
 		out.Chairs = append(out.Chairs, h.people[who])
 	}

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -41,8 +42,8 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 			stored = b.state.BuildVoteRecord(item, v)
 		}
 
-		setting := VoteSetting{Voting: sealed.Preview(v), Document: stored.About}
-		n := sittingAt(sittings, v.Closed)
+		setting := VoteSetting{Voting: b.withStatedTime(sealed.Preview(v)), Document: stored.About}
+		n := cmp.Or(b.state.SittingOfVote(v), sittingAt(sittings, v.Closed))
 		if n > 0 && !v.Plan.InAdvance {
 			setting.People = b.sittings[n-1].people
 		} else {
@@ -56,7 +57,9 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 		}
 
 		setting.Chair = setting.People[stored.Presiding]
-		if stored.Presiding == "" {
+		if n > 0 && b.sittings[n-1].wereChairsCorrected {
+			setting.Chair = setting.People[b.state.Sittings[n-1].ChairAt(v.Closed)]
+		} else if stored.Presiding == "" {
 			planned := b.state
 			if len(b.sittings) > 0 {
 				planned = b.sittings[0].atStart

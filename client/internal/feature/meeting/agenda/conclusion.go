@@ -1,6 +1,7 @@
 package agenda
 
 import (
+	"slices"
 	"time"
 
 	"phonghop/shared/domain/meeting"
@@ -24,16 +25,15 @@ func (c MeetingContext) Conclusions(item meeting.ItemID) (out []Conclusion) {
 	if !c.State.MaySeeItem(c.Me, item) {
 		return nil
 	}
-	all := c.State.Contents[item].Conclusions
-	for n := len(all); n > 0; n-- {
-		out = append(out, c.conclusion(n, all[n-1]))
+	for _, revision := range slices.Backward(c.State.Contents[item].Conclusions) {
+		out = append(out, c.conclusion(revision))
 	}
 	return out
 }
 
-func (c MeetingContext) conclusion(number int, revision meeting.Conclusion) Conclusion {
+func (c MeetingContext) conclusion(revision meeting.Conclusion) Conclusion {
 	return Conclusion{
-		Revision:     number,
+		Revision:     revision.Number,
 		Text:         revision.Text,
 		AuthorName:   c.PersonName(revision.By),
 		At:           revision.At,
@@ -49,5 +49,5 @@ func (c MeetingContext) currentConclusion(item meeting.ItemID) Conclusion {
 	if n == 0 || !c.State.MaySeeItem(c.Me, item) {
 		return Conclusion{}
 	}
-	return c.conclusion(n, is)
+	return c.conclusion(is)
 }

@@ -29,7 +29,7 @@ func BuildVacancies(c agenda.MeetingContext) (out []Vacancy) {
 		vacancy := Vacancy{Vacancy: v, BlocksWork: !latest.WasIssued()}
 		if v.Ref.Item != "" {
 			vacancy.ItemNumber = c.State.ItemNumber(v.Ref.Item)
-			vacancy.BlocksWork = vacancy.BlocksWork && (latest.State != "" || item.WasDiscussed())
+			vacancy.BlocksWork = vacancy.BlocksWork && (latest.State != "" || c.State.WasConsidered(item.ID))
 		}
 
 		out = append(out, vacancy)

@@ -92,6 +92,8 @@ type View struct {
 	// OpenConclusions lists the discussed items whose conclusion is missing or not approved, while the text can change.
 	// It is set only for secretaries and chairs, and only for documents that print conclusions.
 	OpenConclusions []agenda.ItemRow
+	// Problems is meeting.State.Review for a secretary, until the document is approved.
+	Problems []meeting.Problem
 	// LacksQuorumAtOpening is true while the minutes can change, if by the roll call a sitting reached its quorum only after it opened.
 	LacksQuorumAtOpening bool
 	Settings             official.Settings
@@ -138,7 +140,7 @@ type View struct {
 	MarkedHash string
 
 	// names and numbers, for Warnings
-	absentSpeakers, omittedAssignees, skippedItems, passedBelowHalf, changedFigures, itemsWithoutDraft []string
+	omittedAssignees, passedBelowHalf, changedFigures, itemsWithoutDraft []string
 	// tellers sign it, or another document of the meeting was signed on paper
 	usesPaper bool
 }
@@ -153,8 +155,7 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 		}
 
 		row := buildRow(c, ref, v)
-		item := c.State.Items[ref.Item]
-		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && !item.WasDiscussed() {
+		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && !c.State.WasConsidered(ref.Item) {
 			row.Step = official.StepNone // an item that was never discussed needs no minutes of its own
 		}
 
@@ -307,9 +308,12 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		out.LacksQuorumAtOpening = reachedQuorumLate(c.State, ref)
 	}
 
+	if out.Viewer.IsSecretary && !v.IsFrozen() {
+		out.Problems = c.State.Review(ref)
+	}
+
 	out.fillWarnings(c, v)
 	out.omittedAssignees = status.OmittedAssignees
-	out.skippedItems = status.SkippedItems
 
 	if v.State != official.Draft && status.Document.Latest().File == v.File {
 		out.changedFigures = status.ChangedFigures
@@ -370,7 +374,7 @@ func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []ag
 		isDecided := slices.ContainsFunc(row.Votes, func(v agenda.ItemVote) bool { return v.ResultAnnounced })
 		_, parentRevision := c.State.Contents[row.Parent].Conclusion() // it covers the sub-items
 
-		needsOne := row.State == meeting.Done &&
+		needsOne := c.State.ItemOutcome(id) == meeting.Finished &&
 			row.Kind != meeting.ItemOther &&
 			!isDecided &&
 			parentRevision == 0 &&

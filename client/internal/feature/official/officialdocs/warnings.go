@@ -24,12 +24,6 @@ func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
 	v.IsRescheduled = v.Ref.Type == official.Invitation && version.IsFrozen() && c.State.WasRescheduledBeforeOpening() &&
 		c.State.Rescheduled.At.After(version.Approved.At)
 
-	if v.Ref == (meeting.OfficialRef{Type: official.Minutes}) && v.isOpenRecord() {
-		for _, who := range c.State.SpokeWhileAbsent() {
-			v.absentSpeakers = append(v.absentSpeakers, c.PersonName(who))
-		}
-	}
-
 	if item, id, _ := v.Ref.Vote(); v.Ref.Type == official.Resolution && v.isOpenToChange() {
 		content := c.State.Contents[item]
 		if vote, _ := content.FindVote(id); vote.Plan.AdoptsWithoutDraft() && len(content.Documents) > 0 {
@@ -118,7 +112,7 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 		}
 	}
 
-	var withUnsavedText, neverOpened []string
+	var withUnsavedText []string
 	for _, i := range items {
 		if isPrinted := i.ID == v.Ref.Item || (v.Ref.Item == "" && !i.Restricted); !isPrinted || !v.isOpenRecord() {
 			continue
@@ -127,20 +121,12 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 			withUnsavedText = append(withUnsavedText, i.Number)
 		}
 
-		if i.State == meeting.Waiting && i.Conclusion.Text != "" && i.Conclusion.ApprovedAt.IsZero() {
-			// the text may have been drafted before the discussion
-			neverOpened = append(neverOpened, i.Number)
-		}
-
 		if v.Ref.Type == official.Notice && hasOutdatedTasks(v.Meeting, i.ID) {
 			out = append(out, Warning{Key: "issuing.outdated_tasks", List: i.Number, Conclusion: i.ID})
 		}
 	}
 
 	add("issuing.unsaved_help", withUnsavedText)
-	add("issuing.concluded_unopened", neverOpened)
-	add("issuing.skipped_items", v.skippedItems)
-	add("issuing.absent_speakers", v.absentSpeakers)
 	add("issuing.omitted_assignees", v.omittedAssignees)
 	add("issuing.changed_figures", v.changedFigures)
 	add("issuing.no_draft", v.itemsWithoutDraft)

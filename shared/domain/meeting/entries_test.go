@@ -1,0 +1,368 @@
+package meeting_test
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/text"
+)
+
+// writeUpCommandKinds are the commands with which a closed meeting is written up.
+var writeUpCommandKinds = []string{
+	"entry.object_to", "objection.answer", "entries.read", "sitting.record", "item.record", "items.order", "count.record",
+	"item.add", "item.change", "item.remove", "meeting.describe", "participant.set", "participant.remove",
+	"vote.prepare", "vote.remove", "vote.appoint_tellers",
+}
+
+var mainMinutes = meeting.OfficialRef{Type: official.Minutes}
+
+func sampleEntryCommands() []meeting.Command {
+	return []meeting.Command{
+		objectionToTurn("o2", "n1"),
+		meeting.AnswerObjection{ID: "o1", Item: "alpha", Text: "Đã sửa"},
+		meeting.ReadEntries{Until: meetingStartTime.Add(time.Hour)},
+		recordedSitting(1, -10, 0, chair),
+		meeting.RecordItem{Item: "gamma", State: meeting.Done},
+		meeting.OrderItems{Order: []meeting.ItemID{"gamma", "alpha"}},
+		countOf(liveResultsVoteID, 1, 0),
+	}
+}
+
+func objectionToTurn(id, note string) meeting.ObjectToEntry {
+	return meeting.ObjectToEntry{ID: id, Item: "alpha", Fact: secretariat.FactTurn, Subject: note, Text: "Tôi không nói vậy"}
+}
+
+// recordedSitting takes minutes after meetingStartTime. An end of 0 leaves the sitting in progress.
+func recordedSitting(number, start, end int, chair meeting.PersonID) meeting.RecordSitting {
+	c := meeting.SittingRecorded{Sitting: number, Started: minute(start), Chairs: []meeting.PersonID{chair}}
+	if end != 0 {
+		c.Ended = minute(end)
+	}
+	return meeting.RecordSitting{SittingRecorded: c}
+}
+
+func countOf(vote meeting.VoteID, inFavour, against int) meeting.RecordCount {
+	return meeting.RecordCount{
+		Item:      "alpha",
+		VoteDated: meeting.VoteDated{Vote: vote, Sitting: 1, At: minute(1), IsTimeUnknown: true},
+		Tally:     poll.ManualTally{Counts: []int{inFavour, against, 0}, Cast: inFavour + against},
+	}
+}
+
+func turn(item meeting.ItemID, id secretariat.NoteID, speaker meeting.PersonID, words string) meeting.WriteNote {
+	return meeting.WriteNote{Item: item, Note: id, Placement: meeting.Placement{Speaker: speaker}, Text: words}
+}
+
+func problemsOfKind(w *meetingFixture, kind meeting.ProblemKind) []meeting.Problem {
+	return slices.DeleteFunc(w.state.Review(mainMinutes), func(p meeting.Problem) bool { return p.Kind != kind })
+}
+
+// newPastMeeting returns a meeting that was held without devices from minute 0 to 180, and is written up on the next day.
+func newPastMeeting(t *testing.T) *meetingFixture {
+	w := newDraftMeeting(t)
+	w.now = minute(24 * 60)
+	held := recordedSitting(1, 0, 180, chair)
+	held.Closes = true
+	held.Entry.Evidence = entry.Paper
+	w.mustDo(t, secretary, held)
+
+	for _, who := range []meeting.PersonID{viceChair, member} {
+		w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: who, As: attendance.Present})
+	}
+	return w
+}
+
+func submitMinutes(w *meetingFixture) error {
+	_, err := meeting.Decide(w.state, meeting.Actor{Person: secretary, IsServer: true, Roster: issuingRoster}, submitCommand(mainMinutes, 1), w.now)
+	return err
+}
+
+func TestPastMeetingHasItsRealTimes(t *testing.T) { // [C50] [C53]
+	w := newPastMeeting(t)
+	x := w.state.Sittings[0]
+	if w.state.Phase != meeting.Closed || !x.Started.Equal(minute(0)) || !x.Ended.Equal(minute(180)) {
+		t.Errorf("phase %s, sitting %+v", w.state.Phase, x)
+	}
+	if a := w.state.AttendanceAt(1)[chair]; !a.AtOpening {
+		t.Errorf("the chair's attendance is %+v", a)
+	}
+
+	got := w.state.Secretariat[""].Entry(secretariat.Key{Fact: secretariat.FactSitting, Subject: "1", Person: chair})
+	if got.By != secretary || got.Evidence != entry.Paper || !got.At.Equal(minute(180)) || got.EnteredAt.Before(minute(24*60)) {
+		t.Errorf("the entry is %+v", got)
+	}
+
+	wantRefusal(t, w, secretary, recordedSitting(1, 200, 180, chair), meeting.OutsideSitting)
+	wantRefusal(t, w, secretary, recordedSitting(1, 0, 48*60, chair), meeting.Invalid)
+	wantRefusal(t, w, secretary, recordedSitting(1, 0, 180, secretary), meeting.NoChair)
+	wantRefusal(t, w, secretary, recordedSitting(2, 300, 400, chair), meeting.BadState)
+
+	w.mustDo(t, secretary, recordedSitting(1, -15, 170, member))
+	if x := w.state.Sittings[0]; !x.Started.Equal(minute(-15)) || w.state.Presiding != member {
+		t.Errorf("after the correction: %+v", x)
+	}
+}
+
+func TestLateOpeningKeepsTheCheckIns(t *testing.T) { // [C53]
+	w := newDraftMeeting(t)
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present})
+	w.now = minute(6 * 60)
+	w.mustDo(t, secretary, recordedSitting(1, 5, 0, chair))
+	if w.state.Phase != meeting.Open || !w.state.AttendanceAt(1)[member].AtOpening {
+		t.Errorf("phase %s, attendance %+v", w.state.Phase, w.state.AttendanceAt(1))
+	}
+}
+
+func TestSittingCannotEndBeforeItsBallots(t *testing.T) { // [C53]
+	w := newMeetingToCorrect(t)
+	wantRefusal(t, w, secretary, recordedSitting(1, 0, 15, chair), meeting.OutsideSitting)
+}
+
+func TestPersonReadsEntriesAndObjects(t *testing.T) { // [C51] [C56]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, turn("alpha", "n1", member, "Phản đối"))
+	w.mustDo(t, secretary, turn("alpha", "n2", viceChair, "Lời của người khác"))
+	isUnread := func() bool { return slices.Contains(w.state.PeopleWithUnreadEntries(), member) }
+
+	own := w.state.EntriesFor(member)
+	if len(own) != 2 || own[0].Fact != secretariat.FactAttendance || own[1].Text != "Phản đối" || !isUnread() {
+		t.Fatalf("entries %+v, unread %t", own, isUnread())
+	}
+
+	w.mustDo(t, member, meeting.ReadEntries{Until: own[0].ChangedAt})
+	if !isUnread() {
+		t.Error("an entry that was not on the screen counts as read")
+	}
+
+	w.mustDo(t, member, meeting.ReadEntries{Until: own[1].ChangedAt})
+	wantRefusal(t, w, member, objectionToTurn("o1", "n2"), meeting.NotFound)
+	w.mustDo(t, member, objectionToTurn("o1", "n1"))
+	w.mustDo(t, secretary, meeting.RemoveNote{Item: "alpha", Note: "n1", Replaces: text.BaseOf("Phản đối")})
+	if err := submitMinutes(w); refusalCode(err) != meeting.NeedsReview || isUnread() {
+		t.Errorf("submitting gives %v; unread %t", err, isUnread())
+	}
+
+	w.mustDo(t, secretary, meeting.AnswerObjection{ID: "o1", Item: "alpha", Text: "Đã xóa"})
+	if err := submitMinutes(w); err != nil || !isUnread() || w.state.EntriesFor(member)[1].Objections[0].Answer != "Đã xóa" {
+		t.Errorf("submitting gives %v; unread %t; entries %+v", err, isUnread(), w.state.EntriesFor(member))
+	}
+}
+
+func TestOwnActReplacesAnEntry(t *testing.T) { // [C51]
+	w := newDraftMeeting(t)
+	w.mustDo(t, secretary, meeting.Publish{})
+	byPhone := meeting.Entered{Entry: entry.Source{Evidence: entry.Phone}}
+	w.mustDo(t, secretary, meeting.GiveRSVP{Entered: byPhone, Person: member, Reply: meeting.Absent, Reason: "Ốm"})
+	if got := w.state.EntriesFor(member); len(got) != 1 || got[0].Evidence != entry.Phone || got[0].Text != "Ốm" {
+		t.Fatalf("%+v", got)
+	}
+
+	w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Coming})
+	if got := w.state.EntriesFor(member); len(got) != 0 {
+		t.Errorf("%+v", got)
+	}
+}
+
+func TestScanIsReadOnlyByThoseConcerned(t *testing.T) { // [C50]
+	w := newPastMeeting(t)
+	c := meeting.CorrectAttendance{Sitting: 1, Person: delegate, As: attendance.Absent}
+	c.Entry = entry.Source{Evidence: entry.Paper, Scan: entry.Scan{Hash: fakeHash("e"), Name: "đơn.pdf"}}
+	w.mustDo(t, secretary, c)
+	if hash, _ := meeting.AddedFile(c); hash != fakeHash("e") {
+		t.Error("the server would not check the file")
+	}
+
+	for _, who := range allPeople {
+		_, ok := w.state.EntryScanName(who, fakeHash("e"))
+		if want := who == delegate || who == secretary || who == secondSecretary; ok != want {
+			t.Errorf("%s reads the scan: %t", who, ok)
+		}
+	}
+}
+
+// A member is recorded as absent, asks for the floor and gets it.
+func TestAbsentSpeakerBlocksTheMinutes(t *testing.T) { // [C56]
+	w := newOpenMeeting(t)
+	w.mark(t, attendance.Absent, member)
+	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member})
+	tapped := w.now
+	w.mustDo(t, chair, meeting.Close{})
+	if err := submitMinutes(w); refusalCode(err) != meeting.NeedsReview {
+		t.Fatalf("submitting gives %v", err)
+	}
+
+	for name, remedy := range map[string]meeting.Command{
+		"he was there":      meeting.CorrectAttendance{Sitting: 1, Person: member, As: attendance.Present},
+		"another one spoke": meeting.WriteNote{Item: "alpha", Note: "n", Placement: meeting.Placement{Speaker: viceChair, At: tapped}},
+		"nobody spoke":      meeting.WriteNote{Item: "alpha", Note: "n", Placement: meeting.Placement{At: tapped}},
+	} {
+		corrected := *w
+		corrected.mustDo(t, secretary, remedy)
+		if err := submitMinutes(&corrected); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}
+
+func TestTwoSecretariesLoseNoWords(t *testing.T) { // [C30] [C52]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, turn("alpha", "n1", member, "Một"))
+	edit := func(who meeting.PersonID, seen, words string) {
+		w.mustDo(t, who, meeting.WriteNote{Item: "alpha", Note: "n1", Text: words, Replaces: text.BaseOf(seen)})
+	}
+
+	edit(secretary, "Một", "Một hai")
+	w.mustDo(t, secretary, meeting.PlaceNote{Item: "gamma", Note: "n1", Placement: meeting.Placement{Speaker: viceChair}})
+	edit(secondSecretary, "Một", "Một b")
+	edit(secondSecretary, "Một b", "Một ba")
+
+	n, _ := w.state.Secretariat["gamma"].Note("n1")
+	if n.Text != "Một hai\nMột ba" || n.Speaker != viceChair || len(problemsOfKind(w, meeting.TextConflict)) != 1 {
+		t.Fatalf("%+v", n)
+	}
+
+	w.mustDo(t, secretary, meeting.WriteNote{Item: "gamma", Note: "n1", Text: n.Text, Replaces: text.BaseOf(n.Text), Reviewed: true})
+	if got := problemsOfKind(w, meeting.TextConflict); len(got) != 0 {
+		t.Errorf("after the review: %+v", got)
+	}
+
+	w.mustDo(t, secretary, meeting.RemoveNote{Item: "gamma", Note: "n1", Replaces: text.BaseOf("Một hai")})
+	if n, _ := w.state.Secretariat["gamma"].Note("n1"); n.Text != "Một ba" {
+		t.Errorf("a removal that had not seen the second line leaves %q", n.Text)
+	}
+}
+
+func TestAutosavedConclusionKeepsOneDraft(t *testing.T) { // [C33]
+	w := newOpenMeeting(t)
+	words := ""
+	for range 2 * meeting.MaxConclusions {
+		w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: words + "a", Replaces: text.BaseOf(words), Autosaved: true})
+		words += "a"
+	}
+
+	_, number := w.state.Contents["alpha"].Conclusion()
+	wantRefusal(t, w, chair, meeting.ApproveConclusion{Item: "alpha", Number: number - 1}, meeting.ChangedSinceRead)
+	w.mustDo(t, chair, meeting.ApproveConclusion{Item: "alpha", Number: number})
+
+	change := meeting.RecordConclusion{Item: "alpha", Text: "b", Replaces: text.BaseOf(words), Autosaved: true}
+	wantRefusal(t, w, secretary, change, meeting.NeedsReason)
+	change.Reason = "Sai số liệu"
+	w.mustDo(t, secretary, change)
+	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "bc", Replaces: text.BaseOf("b"), Autosaved: true})
+
+	all := w.state.Contents["alpha"].Conclusions
+	if len(all) != 2 || all[0].Text != words || all[1].Text != "bc" || all[1].Reason != change.Reason || !all[1].ApprovedAt.IsZero() {
+		t.Errorf("%+v", all)
+	}
+}
+
+func TestItemsAreNumberedInTheOrderTaken(t *testing.T) { // [C54]
+	w := newDraftMeeting(t)
+	w.mustDo(t, secretary, recordedSitting(1, 0, 0, chair))
+	wantNumbers := func(want string) {
+		t.Helper()
+		numbers := w.state.NumbersInOrderTaken()
+		order := slices.SortedFunc(maps.Keys(numbers), func(a, b meeting.ItemID) int { return strings.Compare(numbers[a], numbers[b]) })
+		if got := string(order[0] + " " + order[1] + " " + order[2]); got != want || numbers[order[2]] != "3" {
+			t.Errorf("got %v, want %s", numbers, want)
+		}
+	}
+
+	w.mustDo(t, secretary, turn("gamma", "n1", member, "Một"))
+	w.mustDo(t, secretary, turn("beta", "n2", member, "Hai"))
+	wantNumbers("gamma beta alpha")
+	if w.state.ItemOutcome("gamma") != meeting.Finished || w.state.ItemOutcome("alpha") != meeting.NotOpened {
+		t.Errorf("outcomes %d and %d", w.state.ItemOutcome("gamma"), w.state.ItemOutcome("alpha"))
+	}
+
+	w.mustDo(t, secretary, meeting.OrderItems{Order: []meeting.ItemID{"beta", "gamma"}})
+	wantNumbers("beta gamma alpha")
+	wantRefusal(t, w, secretary, meeting.OrderItems{Order: []meeting.ItemID{"beta", "beta"}}, meeting.Invalid)
+}
+
+func TestWrongTapOnAnItemCanBeTakenBack(t *testing.T) { // [C54]
+	w := newOpenMeeting(t)
+	w.now = minute(30)
+	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
+	w.mustDo(t, secretary, turn("gamma", "n1", member, "Một"))
+	w.mustDo(t, chair, meeting.Close{})
+
+	wantRefusal(t, w, secretary, meeting.RecordItem{Item: "gamma", State: meeting.Waiting}, meeting.HasProceedings)
+	w.mustDo(t, secretary, meeting.RecordItem{Item: "alpha", State: meeting.Waiting})
+	if w.state.WasConsidered("alpha") {
+		t.Error("the item still counts as considered")
+	}
+}
+
+func TestCountRestsOnTheRecordedAttendance(t *testing.T) { // [C37] [C55]
+	w := newPastMeeting(t)
+	wantRefusal(t, w, secretary, countOf(liveResultsVoteID, 4, 0), meeting.Invalid)
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+	if v, _ := w.state.Contents["alpha"].FindVote(liveResultsVoteID); v.State != meeting.Announced || v.Result.Present != 3 {
+		t.Fatalf("%+v", v)
+	}
+
+	absent := meeting.CorrectAttendance{Sitting: 1, Person: member, As: attendance.Absent}
+	wantRefusal(t, w, secretary, absent, meeting.NeedsReason)
+	absent.Reason = "Ghi nhầm"
+	absent.ConsentOf = secretary
+	wantRefusal(t, w, secretary, absent, meeting.NeedsConsent)
+	absent.ConsentOf = chair
+	w.mustDo(t, secretary, absent)
+	if len(problemsOfKind(w, meeting.RollDiffers)) != 1 {
+		t.Error("the review does not list the count")
+	}
+
+	recount := countOf(liveResultsVoteID, 2, 0)
+	wantRefusal(t, w, secretary, recount, meeting.NeedsReason)
+	recount.Reason = "Đếm lại"
+	wantRefusal(t, w, secretary, recount, meeting.NeedsConsent)
+	recount.ConsentOf = chair
+	w.mustDo(t, secretary, recount)
+
+	v, _ := w.state.Contents["alpha"].FindVote(liveResultsVoteID)
+	if v.Result.Present != 2 || len(v.Corrections) != 1 || len(problemsOfKind(w, meeting.RollDiffers)) != 0 {
+		t.Errorf("%+v", v)
+	}
+
+	var reasons []string
+	for _, f := range w.state.EntriesFor(chair) {
+		if f.Fact == secretariat.FactConsent {
+			reasons = append(reasons, f.Text)
+		}
+	}
+	if !slices.Equal(reasons, []string{"Ghi nhầm", "Đếm lại"}) {
+		t.Errorf("the chair reads the consents %q", reasons)
+	}
+}
+
+func TestCountCannotReplaceBallotsOfDevices(t *testing.T) { // [C55]
+	w := newMeetingToCorrect(t)
+	c := countOf("v", 3, 0)
+	c.Reason = "Đếm lại"
+	c.ConsentOf = chair
+	wantRefusal(t, w, secretary, c, meeting.BadState)
+}
+
+func TestPersonWithoutAnAccountCanBeNamedAfterwards(t *testing.T) { // [C57]
+	w := newPastMeeting(t)
+	villager := meeting.Participant{Person: "named-1", Name: "Lò Văn Pản", HasNoAccount: true, WholeMeetingGuest: true}
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: villager})
+	w.mustDo(t, secretary, turn("alpha", "n1", villager.Person, "Xin sửa đường"))
+	wantRefusal(t, w, secretary, meeting.RemoveParticipant{Person: villager.Person}, meeting.InUse)
+
+	villager.Name = "Lò Văn Pâng"
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: villager})
+	wantRefusal(t, w, secretary, meeting.SetParticipant{Participant: villager.WithRole(meeting.Chair)}, meeting.BadState)
+	wantRefusal(t, w, member, meeting.SetParticipant{Participant: meeting.Participant{Person: "named-2", Name: "A"}}, meeting.NotAllowed)
+}

@@ -1,0 +1,199 @@
+package meeting
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/secretariat"
+)
+
+// ProblemKind is a way in which the record of a meeting is incomplete or contradicts itself (SPEC [C56]).
+type ProblemKind string
+
+// The problems that must be resolved before the minutes are submitted.
+const (
+	OpenObjection ProblemKind = "open_objection" // Subject is its ID
+	AbsentSpeaker ProblemKind = "absent_speaker" // Person spoke in Sitting at a time when they are not recorded as attending
+	TextConflict  ProblemKind = "text_conflict"  // in the note with the ID in Subject, or else in the conclusion
+)
+
+// The problems that may be true as they stand.
+const (
+	LongSitting        ProblemKind = "long_sitting"        // it lasted longer than MaxUsualSitting
+	NoAttendance       ProblemKind = "no_attendance"       // nothing is recorded about a member
+	LateByTap          ProblemKind = "late_by_tap"         // only the time of a tap says that a person came late
+	ItemNotConsidered  ProblemKind = "item_not_considered" // and was neither postponed nor withdrawn
+	ItemUnfinished     ProblemKind = "item_unfinished"
+	NoConclusion       ProblemKind = "no_conclusion"        // on an item that was considered, and has no result of a vote either
+	OnlyConclusion     ProblemKind = "only_conclusion"      // nothing else shows that the item was taken, so it may be a draft
+	NoSpeaker          ProblemKind = "no_speaker"           // of the note with the ID in Subject
+	SpeechWithoutWords ProblemKind = "speech_without_words" // the minutes would say only that Person spoke
+	VoteNotCounted     ProblemKind = "vote_not_counted"     // the vote with the ID in Subject is prepared, and has no result
+	RollDiffers        ProblemKind = "roll_differs"         // that vote was counted with other people present than are recorded
+)
+
+// MaxUsualSitting is the length above which the end of a sitting was probably tapped too late.
+const MaxUsualSitting = 6 * time.Hour
+
+// BlocksSubmission reports whether SubmitOfficial refuses a document with such a problem.
+func (k ProblemKind) BlocksSubmission() bool {
+	return k == OpenObjection || k == AbsentSpeaker || k == TextConflict
+}
+
+// Problem is one line of State.Review. The fields that do not apply to its kind are empty.
+type Problem struct {
+	Kind    ProblemKind
+	Item    ItemID
+	Sitting int // 1-based
+	Person  PersonID
+	Subject string
+}
+
+// Review lists what is missing or contradictory in the facts that the minutes, the notice or the summary of a poll would state,
+// with the problems that block the submission first. A notice has only those of its items' conclusions, results and outcomes.
+// Review is empty for other documents, and for a state without the secretaries' streams.
+func (s State) Review(ref OfficialRef) (out []Problem) {
+	items := s.ItemsConcludedIn(ref)
+	switch {
+	case ref.Type == official.OpinionSummary:
+		return slices.Concat(s.reviewObjections(""), s.reviewObjections(ConsultationItem))
+	case len(s.Sittings) == 0, ref.Key != "", ref.Type != official.Minutes && ref.Type != official.Notice:
+		return nil
+	case ref.Type == official.Minutes:
+		out = slices.Concat(s.reviewObjections(""), s.reviewSittings(ref.Item))
+		if ref.Item == "" {
+			out = append(out, s.reviewTurns("")...)
+		}
+	}
+
+	for _, id := range items {
+		out = append(out, s.reviewItem(id)...)
+		if ref.Type == official.Minutes {
+			out = slices.Concat(out, s.reviewObjections(id), s.reviewTurns(id))
+		}
+	}
+
+	rank := func(p Problem) int { return slices.Index([]bool{true, false}, p.Kind.BlocksSubmission()) }
+	slices.SortStableFunc(out, func(a, b Problem) int { return rank(a) - rank(b) })
+	return out
+}
+
+func (s State) reviewObjections(item ItemID) (out []Problem) {
+	for _, o := range s.Secretariat[item].Objections {
+		if o.Answer == "" {
+			out = append(out, Problem{Kind: OpenObjection, Item: item, Person: o.Person, Subject: o.ID})
+		}
+	}
+	return out
+}
+
+// reviewSittings checks the times and the attendance, for the minutes of a restricted item or, if that is "", of the meeting.
+func (s State) reviewSittings(restricted ItemID) (out []Problem) {
+	for i, x := range s.Sittings {
+		number := i + 1
+		if x.Ended.Sub(x.Started) > MaxUsualSitting {
+			out = append(out, Problem{Kind: LongSitting, Sitting: number})
+		}
+
+		attended := s.AttendanceAt(number)
+		for _, who := range slices.Sorted(maps.Keys(s.People)) {
+			p := s.People[who]
+			a := attended[who]
+			hasDeclined := s.RSVPs[who].Reply == Absent || s.RSVPs[who].Reply == SendsSubstitute
+			isStated := slices.ContainsFunc(s.RollCall(number)[who], func(e attendance.PresenceChange) bool { return e.Corrected })
+			switch {
+			case restricted != "" && !slices.Contains(s.Items[restricted].Audience, who):
+			case p.Member && !a.Attended && !a.MarkedAbsent && !hasDeclined:
+				out = append(out, Problem{Kind: NoAttendance, Sitting: number, Person: who})
+			case !p.IsGuest() && !isStated && attendance.IsLate(a.Arrived, x.Started):
+				out = append(out, Problem{Kind: LateByTap, Sitting: number, Person: who})
+			}
+		}
+	}
+
+	return out
+}
+
+func (s State) reviewItem(id ItemID) (out []Problem) {
+	add := func(kind ProblemKind, subject string) {
+		out = append(out, Problem{Kind: kind, Item: id, Subject: subject})
+	}
+	item := s.Items[id]
+	content := s.Contents[id]
+	conclusion, _ := content.Conclusion()
+	isDraft := conclusion.Text != "" && conclusion.ApprovedAt.IsZero()
+	if isDraft && conclusion.HasConflict {
+		add(TextConflict, "")
+	}
+
+	hasResult := slices.ContainsFunc(content.Votes, Voting.WasAnnounced) || s.Contents[item.Parent].HasConclusion()
+	wasAddedAfterwards := item.AddedAt.After(s.Sittings[len(s.Sittings)-1].endOr(item.AddedAt))
+	switch outcome := s.ItemOutcome(id); {
+	case len(s.SubItems(id)) > 0:
+	case outcome == NotOpened:
+		add(ItemNotConsidered, "")
+	case outcome == Unfinished:
+		add(ItemUnfinished, "")
+	case outcome == Finished && conclusion.Text == "" && !hasResult && item.Kind.NeedsPreparation():
+		add(NoConclusion, "")
+	case isDraft && item.State == Waiting && !s.wasTreated(id) && !wasAddedAfterwards:
+		add(OnlyConclusion, "")
+	}
+
+	for _, v := range content.Votes {
+		switch {
+		case v.Plan.InAdvance:
+		case v.isUnopened() && s.WasConsidered(id) && !content.MatterOf(v).IsSettled():
+			add(VoteNotCounted, string(v.ID))
+		case v.State == Announced && v.Cause == ClosedByManualTally:
+			then := s.atTimeOf(v).withCurrentHolders(id, Voting{Plan: v.Plan, Roll: v.Roll})
+			if !slices.Equal(then.Present(), v.Roll.Present()) {
+				add(RollDiffers, string(v.ID))
+			}
+		}
+	}
+
+	return out
+}
+
+func (s State) reviewTurns(item ItemID) (out []Problem) {
+	add := func(p Problem) {
+		if !slices.Contains(out, p) {
+			out = append(out, p)
+		}
+	}
+
+	turns := slices.Clone(s.Secretariat[item].Notes)
+	for _, speech := range s.ProposedSpeeches(item) {
+		turns = append(turns, secretariat.Note{At: speech.From, Speaker: speech.Person})
+	}
+
+	attendedBySitting := map[int]map[PersonID]Attendance{}
+	for _, n := range turns {
+		if n.HasConflict {
+			add(Problem{Kind: TextConflict, Item: item, Person: n.Speaker, Subject: string(n.ID)})
+		}
+		if n.Speaker == "" {
+			if n.Text != "" && item != "" {
+				add(Problem{Kind: NoSpeaker, Item: item, Subject: string(n.ID)})
+			}
+			continue
+		}
+
+		number := s.SittingOfNote(item, n.At)
+		if attendedBySitting[number] == nil {
+			attendedBySitting[number] = s.AttendanceAt(number)
+		}
+		if !speechOfNote(s.Sittings[number-1], n).isPossibleDuring(attendedBySitting[number][n.Speaker].Stay()) {
+			add(Problem{Kind: AbsentSpeaker, Item: item, Sitting: number, Person: n.Speaker})
+		}
+		if n.Text == "" {
+			add(Problem{Kind: SpeechWithoutWords, Item: item, Person: n.Speaker})
+		}
+	}
+
+	return out
+}

@@ -1,0 +1,245 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/poll"
+)
+
+// MaxChairs limits the turns of the people who preside over one sitting, as a secretary records them.
+const MaxChairs = 20
+
+// RecordSitting states when a sitting opened and ended, and who presided (SPEC [C53]). A secretary may send it until the minutes
+// are approved, whatever the chair has tapped. It adds the sitting if Sitting is one more than the last, and publishes a draft.
+type RecordSitting struct {
+	Entered
+	SittingRecorded
+	// Closes also closes the meeting. The sitting must be the last, and have an end.
+	Closes bool `json:"closes,omitempty"`
+}
+
+// SittingRecorded replaces the times and the chairs of a sitting. It belongs to the meeting stream.
+type SittingRecorded struct {
+	Sitting int       `json:"sitting"` // 1-based
+	Started time.Time `json:"started"`
+	// Ended is zero while the sitting is in progress. In a command, zero leaves the end as it is.
+	Ended time.Time `json:"ended,omitzero"`
+	// Chairs and Handovers are as Presided and Handovers in Sitting.
+	Chairs    []PersonID  `json:"chairs"`
+	Handovers []time.Time `json:"handovers,omitempty"`
+}
+
+// Kind implements Command or Body.
+func (RecordSitting) Kind() string   { return "sitting.record" }
+func (SittingRecorded) Kind() string { return "sitting.recorded" }
+
+var (
+	_ = declare(command[RecordSitting]{decide: (*decision).recordSitting, by: (*decision).requireSecretary, evenIf: closed})
+	_ = declareEvent(StreamMeeting, State.applySittingRecorded)
+)
+
+// RecordOfSitting returns what is recorded about the sitting with a 1-based number, which must exist.
+func (s State) RecordOfSitting(number int) SittingRecorded {
+	x := s.Sittings[number-1]
+	return SittingRecorded{Sitting: number, Started: x.Started, Ended: x.Ended, Chairs: x.Presided, Handovers: x.Handovers}
+}
+
+// ChairAt returns who presided over the sitting at a time, which is clamped to the sitting.
+func (x Sitting) ChairAt(t time.Time) (who PersonID) {
+	for i, chair := range x.Presided {
+		if i == 0 || (i <= len(x.Handovers) && !t.Before(x.Handovers[i-1])) {
+			who = chair
+		}
+	}
+	return who
+}
+
+func (s State) applySittingRecorded(b SittingRecorded, _ Event) State {
+	if b.Sitting < 1 || b.Sitting > len(s.Sittings) || len(b.Chairs) == 0 {
+		return s
+	}
+
+	s.Sittings = slices.Clone(s.Sittings)
+	x := &s.Sittings[b.Sitting-1]
+	x.Started = b.Started
+	x.Presided = b.Chairs
+	x.Handovers = b.Handovers
+	if !x.Ended.IsZero() {
+		x.Ended = cmp.Or(b.Ended, x.Ended)
+	}
+
+	if b.Sitting == len(s.Sittings) {
+		s.Presiding = b.Chairs[len(b.Chairs)-1]
+	}
+	return s
+}
+
+func (b SittingRecorded) equal(o SittingRecorded) bool {
+	return b.Started.Equal(o.Started) &&
+		b.Ended.Equal(o.Ended) &&
+		slices.Equal(b.Chairs, o.Chairs) &&
+		slices.EqualFunc(b.Handovers, o.Handovers, time.Time.Equal)
+}
+
+func (d *decision) recordSitting(c RecordSitting) error {
+	want, err := d.normalizeSitting(c.SittingRecorded)
+	if err != nil {
+		return err
+	}
+
+	isNew := want.Sitting > len(d.state.Sittings)
+	isRecorded := !isNew && want.equal(d.state.RecordOfSitting(want.Sitting))
+	closes := c.Closes && d.state.Phase != Closed
+	switch {
+	case c.Closes && (want.Ended.IsZero() || want.Sitting < len(d.state.Sittings)):
+		return newRefusal(Invalid, "closes")
+	case isRecorded && !closes:
+		return nil
+	case d.state.areMinutesApproved(""):
+		return newRefusal(MinutesApproved, "minutes")
+	case isNew && (d.state.Phase == Closed || d.state.isSittingInProgress()):
+		return newRefusal(BadState, string(d.state.Phase))
+	}
+
+	d.source.At = cmp.Or(d.source.At, want.Ended, want.Started)
+	return d.inSteps(
+		func() error { return d.appointChairs(want.Chairs) },
+		func() error { return d.publishMeeting(Publish{}) },
+		func() error { return d.openRecordedSitting(want) },
+		func() error { return d.endRecordedSitting(want, closes) },
+		func() error { return d.correctSitting(want) },
+	)
+}
+
+// inSteps runs the steps of a command that consists of several. Each step sees the state that the earlier ones have made.
+func (d *decision) inSteps(steps ...func() error) error {
+	before := d.state
+	defer func() { d.state = before }()
+
+	for _, step := range steps {
+		first := len(d.events)
+		if err := step(); err != nil {
+			return err
+		}
+		for _, e := range d.events[first:] {
+			d.state = Apply(d.state, e)
+		}
+	}
+
+	return nil
+}
+
+// normalizeSitting checks that the times are in the past and in order, also with those of the neighbouring sittings.
+func (d *decision) normalizeSitting(c SittingRecorded) (SittingRecorded, error) {
+	all := d.state.Sittings
+	switch {
+	case c.Sitting < 1 || c.Sitting > len(all)+1:
+		return c, newRefusal(NotFound, "sitting")
+	case len(c.Chairs) == 0 || len(c.Chairs) > MaxChairs || len(c.Handovers) != len(c.Chairs)-1:
+		return c, newRefusal(Invalid, "chairs")
+	case c.Sitting <= len(all):
+		c.Ended = cmp.Or(c.Ended, all[c.Sitting-1].Ended)
+	}
+
+	times := slices.Concat([]time.Time{c.Started}, c.Handovers)
+	if !c.Ended.IsZero() {
+		times = append(times, c.Ended)
+	}
+
+	for i, t := range times {
+		past, invalidField := entry.Source{At: t}.Normalize(d.now)
+		if t.IsZero() || invalidField != "" {
+			return c, newRefusal(Invalid, "started, ended")
+		}
+		times[i] = past.At
+	}
+
+	c.Started = times[0]
+	c.Handovers = append([]time.Time(nil), times[1:len(c.Chairs)]...)
+	if !c.Ended.IsZero() {
+		c.Ended = times[len(times)-1]
+	}
+
+	if c.Sitting > 1 {
+		times = slices.Insert(times, 0, all[c.Sitting-2].Ended)
+	}
+	if c.Sitting < len(all) {
+		times = append(times, all[c.Sitting].Started)
+	}
+	if !slices.IsSortedFunc(times, time.Time.Compare) {
+		return c, newRefusal(OutsideSitting, "started, ended")
+	}
+
+	return c, nil
+}
+
+// appointChairs gives the Chair role to those who presided. A secretary cannot get it in this way.
+func (d *decision) appointChairs(chairs []PersonID) error {
+	for _, who := range sortedPeople(chairs) {
+		p, takesPart := d.state.People[who]
+		_, wasParticipant := d.state.FormerParticipants[who]
+		hasPresided := slices.ContainsFunc(d.state.Sittings, func(x Sitting) bool { return slices.Contains(x.Presided, who) })
+		switch {
+		case p.HasRole(Chair), wasParticipant && hasPresided && !d.state.isSittingInProgress():
+			continue
+		case !takesPart || p.HasRole(Secretary) || p.HasRole(Guest) || p.HasRole(Projector):
+			return newRefusal(NoChair, "chairs")
+		}
+
+		p.WholeMeetingGuest = false
+		d.emit("", ParticipantSet{p.WithRole(Chair)})
+	}
+
+	return nil
+}
+
+func (d *decision) openRecordedSitting(want SittingRecorded) error {
+	if want.Sitting <= len(d.state.Sittings) {
+		return nil
+	}
+
+	rule := poll.SittingQuorumRule(d.actor.Roster.SortedRulesFor(d.state.Body))
+	register := d.state.recentAttendance(want.Started).WithEntry(attendance.PresenceChange{As: attendance.Present}, want.Chairs[0])
+	d.emit("", SittingStarted{Presiding: want.Chairs[0], Quorum: d.state.QuorumOf(register, rule), Rule: rule, At: want.Started})
+	return nil
+}
+
+func (d *decision) endRecordedSitting(want SittingRecorded, closes bool) error {
+	switch {
+	case closes:
+		return d.closeMeeting(Close{})
+	case !want.Ended.IsZero() && d.state.Sittings[want.Sitting-1].Ended.IsZero():
+		return d.adjourn(false)
+	}
+	return nil
+}
+
+// correctSitting records the times and the chairs, and that the chairs were present while they presided.
+func (d *decision) correctSitting(want SittingRecorded) error {
+	x := Sitting{Started: want.Started, Ended: want.Ended}
+	if d.state.hasVote(func(v Voting) bool {
+		return v.Voted.Len() > 0 && d.state.SittingOfVote(v) == want.Sitting && !x.includes(v.Opened)
+	}) {
+		return newRefusal(OutsideSitting, "vote") // ballots were cast at that time
+	}
+
+	if !want.equal(d.state.RecordOfSitting(want.Sitting)) {
+		d.emit("", want)
+	}
+
+	after := d.state.applySittingRecorded(want, Event{})
+	attended := after.AttendanceAt(want.Sitting)
+	actions := after.actionsIn(want.Sitting)
+	for _, who := range sortedPeople(want.Chairs) {
+		contradicts := func(a action) bool { return a.refusal == PersonPresided && !a.isPossibleDuring(attended[who].Stay()) }
+		if slices.ContainsFunc(actions[who], contradicts) {
+			d.setAttendance(AttendanceCorrected{Sitting: want.Sitting, Person: who, As: attendance.Present, Spans: []attendance.Span{{}}}, "", "")
+		}
+	}
+
+	return nil
+}
