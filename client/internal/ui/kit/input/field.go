@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/notetext"
 )
 
 // TextField is a text input, 56 units high, with a label above it and help or an error message below it.
@@ -98,7 +99,7 @@ func (l *textEntry) TypedKey(e *fyne.KeyEvent) {
 	switch {
 	case e.Name == fyne.KeyEscape:
 		render.CallIfSet(l.onEscape)
-	case isFunctionKey(e.Name) || e.Name == mobile.KeyBack:
+	case IsFunctionKey(e.Name) || e.Name == mobile.KeyBack:
 		widget.ForwardKey(l, e)
 	case l.onCursorLeft != nil && (e.Name == fyne.KeyUp || e.Name == fyne.KeyDown):
 		l.typedVerticalKey(e)
@@ -121,9 +122,16 @@ func (l *textEntry) TypedShortcut(s fyne.Shortcut) {
 
 func (l *textEntry) Holds(x any) bool { return l == x }
 
-// isFunctionKey reports whether name is one of F1 to F12.
-func isFunctionKey(name fyne.KeyName) bool {
+// IsFunctionKey reports whether name is one of F1 to F12.
+func IsFunctionKey(name fyne.KeyName) bool {
 	return len(name) >= 2 && name[0] == 'F' && name[1] >= '1' && name[1] <= '9'
+}
+
+// IsMissingEmoji reports whether r is an emoji, or a part of one, that our font lacks. It has some, such as the check mark.
+func IsMissingEmoji(r rune) bool {
+	isEmoji := r >= 0x1F000 || r == 0xFE0F || r == 0x200D // with the variation selector and the joiner
+	isSymbol := r >= 0x2600 && r <= 0x27BF
+	return isEmoji || (isSymbol && !notetext.HasGlyph(r))
 }
 
 // NewTextField creates a single-line field. hint is the placeholder; label may be empty.

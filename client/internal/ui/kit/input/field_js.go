@@ -1,7 +1,6 @@
 package input
 
 import (
-	"cmp"
 	"fmt"
 	"image/color"
 	"strings"
@@ -16,7 +15,6 @@ import (
 	"phonghop/client/internal/ui/kit/layer"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
-	"phonghop/shared/notetext"
 )
 
 // In a browser, Fyne's entry loses composed characters and does not open a tablet's on-screen keyboard. An HTML input
@@ -151,7 +149,7 @@ func (l *textEntry) OpenKeyboard() {
 
 	k.element.Set("value", l.Text)
 	k.element.Call("setAttribute", "aria-label", l.Describe().Name)
-	at, _ := locate(l)
+	at, _ := layer.Locate(browserCanvas(), l)
 	k.positionOverEntry(at)
 	k.element.Call("focus", map[string]any{"preventScroll": true})
 	end := len(utf16.Encode([]rune(l.Text))) // in UTF-16 code units
@@ -203,12 +201,10 @@ func (k *htmlInput) onInput() {
 	})
 }
 
-// normalizeInput converts text to NFC and removes the emoji that our font lacks. It has some, such as the check mark.
+// normalizeInput converts text to NFC and removes the emoji that our font lacks.
 func normalizeInput(text string) string {
 	return norm.NFC.String(strings.Map(func(r rune) rune {
-		isEmoji := r >= 0x1F000 || r == 0xFE0F || r == 0x200D // with the variation selector and the joiner
-		isSymbol := r >= 0x2600 && r <= 0x27BF
-		if isEmoji || (isSymbol && !notetext.HasGlyph(r)) {
+		if IsMissingEmoji(r) {
 			return -1
 		}
 		return r
@@ -305,53 +301,6 @@ func (k *htmlInput) hasBrowserFocus() bool {
 // browserCanvas returns the canvas of the only window.
 func browserCanvas() fyne.Canvas { return fyne.CurrentApp().Driver().AllWindows()[0].Canvas() }
 
-// placement is an entry's position on the canvas, and the range of Y in which the scrolling containers around it show it.
-type placement struct {
-	fyne.Position
-	top, bottom float32
-}
-
-// locate returns an entry's placement, and whether it is in the top layer. Fyne's AbsolutePositionForObject cannot
-// tell a removed object from one that has not been painted yet, which takes long on a slow tablet.
-func locate(entry *textEntry) (at placement, shown bool) {
-	c := browserCanvas()
-	whole := placement{bottom: c.Size().Height}
-
-	tree, isPatched := c.(interface {
-		ChildrenOf(fyne.Widget) []fyne.CanvasObject
-	})
-	if !isPatched {
-		whole.Position = fyne.CurrentApp().Driver().AbsolutePositionForObject(entry)
-		return whole, true
-	}
-
-	var search func(objects []fyne.CanvasObject, parent placement)
-	search = func(objects []fyne.CanvasObject, parent placement) {
-		for _, o := range objects {
-			if shown || o == nil || !o.Visible() {
-				continue
-			}
-
-			at = placement{parent.Add(o.Position()), parent.top, parent.bottom}
-			shown = o == fyne.CanvasObject(entry)
-			if _, clips := o.(fyne.Scrollable); clips {
-				at.top = max(at.top, at.Y)
-				at.bottom = min(at.bottom, at.Y+o.Size().Height)
-			}
-
-			switch o := o.(type) {
-			case *fyne.Container:
-				search(o.Objects, at)
-			case fyne.Widget:
-				search(tree.ChildrenOf(o), at)
-			}
-		}
-	}
-
-	search([]fyne.CanvasObject{cmp.Or(layer.TopObject(c), c.Content())}, whole)
-	return at, shown
-}
-
 // syncWithEntry keeps the HTML input positioned over the entry. If the program has changed the entry's text,
 // syncWithEntry copies the new text to the HTML input.
 func (k *htmlInput) syncWithEntry(entry *textEntry) {
@@ -359,7 +308,7 @@ func (k *htmlInput) syncWithEntry(entry *textEntry) {
 		return
 	}
 
-	at, shown := locate(entry)
+	at, shown := layer.Locate(browserCanvas(), entry)
 	if !shown { // its screen was rebuilt, or its overlay was closed
 		k.detach(entry)
 		return
@@ -382,7 +331,7 @@ func (k *htmlInput) detach(entry *textEntry) {
 
 // positionOverEntry positions the HTML input over the entry, inside its border and beside its button. It clips the
 // part that is scrolled out of view, which would cover the page's header or footer.
-func (k *htmlInput) positionOverEntry(at placement) {
+func (k *htmlInput) positionOverEntry(at layer.Placement) {
 	const border = 3
 	l := k.entry
 	size := l.Size()
@@ -417,7 +366,7 @@ func (k *htmlInput) positionOverEntry(at placement) {
 		pan,
 	)
 
-	where += fmt.Sprintf(";clip-path:inset(%.1fpx 0 %.1fpx)", max(at.top-at.Y-border, 0), max(at.Y+size.Height-border-at.bottom, 0))
+	where += fmt.Sprintf(";clip-path:inset(%.1fpx 0 %.1fpx)", max(at.Top-at.Y-border, 0), max(at.Y+size.Height-border-at.Bottom, 0))
 	if where == k.appliedStyle {
 		return
 	}

@@ -45,7 +45,8 @@ func HeightFor(o fyne.CanvasObject, width float32) float32 {
 	return o.MinSize().Height
 }
 
-func naturalWidth(o fyne.CanvasObject) float32 {
+// NaturalWidth returns the width that an object prefers, which is its minimum width unless it wraps.
+func NaturalWidth(o fyne.CanvasObject) float32 {
 	if n, ok := o.(naturalWidthProvider); ok {
 		return n.NaturalWidth()
 	}
@@ -158,7 +159,7 @@ func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, place f
 			continue
 		}
 
-		w := min(naturalWidth(o), width)
+		w := min(NaturalWidth(o), width)
 		if x > 0 && x+w > width+0.5 {
 			y += l.placeLine(line, y, width, place) + gap
 			x = 0
@@ -218,7 +219,7 @@ func naturalFlowWidth(objects []fyne.CanvasObject, gap float32) float32 {
 	width := float32(0)
 	for _, o := range objects {
 		if o.Visible() {
-			width += naturalWidth(o) + gap
+			width += NaturalWidth(o) + gap
 		}
 	}
 	return max(width-gap, 0)

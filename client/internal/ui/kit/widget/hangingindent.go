@@ -19,7 +19,7 @@ type hangingIndentLayout struct {
 }
 
 func (l *hangingIndentLayout) splitWidth(objects []fyne.CanvasObject, width float32) (markerWidth, indent, contentWidth float32) {
-	markerWidth = min(naturalWidth(objects[0]), width/2)
+	markerWidth = min(NaturalWidth(objects[0]), width/2)
 	indent = markerWidth + theme.Scaled(l.gap)
 	return markerWidth, indent, max(width-indent, 0)
 }

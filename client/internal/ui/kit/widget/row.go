@@ -55,7 +55,7 @@ func (l *rowLayout) widths(objects []fyne.CanvasObject, width float32) []float32
 		}
 		visible++
 		if i != stretch {
-			ws[i] = min(naturalWidth(o), width)
+			ws[i] = min(NaturalWidth(o), width)
 			rest -= ws[i]
 		}
 	}
@@ -78,7 +78,7 @@ func (l *rowLayout) mustWrap(objects []fyne.CanvasObject, width float32) bool {
 		return true
 	}
 
-	minimum := min(naturalWidth(objects[stretch]), halfMinStretchWidth+halfMinStretchWidth*theme.Scale())
+	minimum := min(NaturalWidth(objects[stretch]), halfMinStretchWidth+halfMinStretchWidth*theme.Scale())
 	return l.widths(objects, width)[stretch] < min(minimum, width-1)
 }
 
@@ -143,7 +143,7 @@ func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 		}
 		w := o.MinSize().Width
 		if i != l.stretchedObjectIndex {
-			w = naturalWidth(o)
+			w = NaturalWidth(o)
 		}
 		width += w
 		height = max(height, o.MinSize().Height)
