@@ -38,7 +38,8 @@ var indexTemplate = template.Must(template.New("index").Parse(`<!DOCTYPE html>
 <noscript><p>{{.T "browser.no_script"}}</p><p><a class="way" href="/read">{{.T "noscript.title"}}</a></p></noscript></main>
 <input id="keyboard" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="done" tabindex="-1">
 <textarea id="keyboard-lines" autocomplete="off" autocapitalize="sentences" autocorrect="off" spellcheck="false" tabindex="-1"></textarea>
-<main id="mirror" aria-owns="keyboard keyboard-lines" hidden></main><div id="announcements" aria-live="polite"></div><div id="focus-ring" hidden></div>
+<textarea id="keyboard-editor" autocomplete="off" autocapitalize="sentences" autocorrect="off" spellcheck="false" tabindex="-1"></textarea>
+<main id="mirror" aria-owns="keyboard keyboard-lines keyboard-editor" hidden></main><div id="announcements" aria-live="polite"></div><div id="focus-ring" hidden></div>
 </body></html>
 `))
 

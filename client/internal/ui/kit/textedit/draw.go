@@ -148,7 +148,7 @@ func (p *page) drawHighlights(v *blockView, l line, selected span) {
 
 	t := v.wrapped
 	p.highlight(v, l, selected.from, selected.to, fill)
-	if selected.from <= l.to && l.to < selected.to && t.runes[l.to] == '\n' {
+	if l.from == l.to && selected.from <= l.to && l.to < selected.to { // an empty paragraph
 		p.addBand(fill, p.editor.metrics.textX+t.xOf(l, l.to), t.font.Size/3, v.textTop()+l.y, l.height)
 	}
 }

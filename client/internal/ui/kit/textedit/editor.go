@@ -66,7 +66,8 @@ type Editor struct {
 	// OnCursorMoved is called after the cursor has moved, and after any OnChanged of the same edit.
 	OnCursorMoved func(Position)
 	// OnKey sees each key before the editor does, and reports whether it has handled it. modifiers is 0 for a plain key. Keys that
-	// neither handles, such as the function keys and Ctrl+K, go to the window. Both Enter keys are fyne.KeyReturn.
+	// neither handles, such as the function keys and Ctrl+K, go to the window. Both Enter keys are fyne.KeyReturn. In a browser,
+	// it sees neither the keys that type a character nor those of cut, copy and paste.
 	OnKey func(key fyne.KeyName, modifiers fyne.KeyModifier) bool
 	// OnBackspaceAtStart is called for Backspace at offset 0 without a selection. If it is nil or returns false, the cursor moves
 	// to the end of the previous block.

@@ -25,7 +25,6 @@ const (
 // fixture is an editor in a window. Like a real caller, it sets the blocks again after every change.
 type fixture struct {
 	*Editor
-	t      *testing.T
 	window fyne.Window
 	blocks []Block
 	after  *widget.Button
@@ -35,8 +34,8 @@ func open(t *testing.T, blocks ...Block) *fixture {
 	return openWith(t, theme.Options{Mode: theme.Light, Mouse: true}, blocks)
 }
 
-func openWith(t *testing.T, options theme.Options, blocks []Block) *fixture {
-	f := &fixture{t: t, window: uitest.App(options).NewWindow(""), blocks: blocks}
+func openWith(t testing.TB, options theme.Options, blocks []Block) *fixture {
+	f := &fixture{window: uitest.App(options).NewWindow(""), blocks: blocks}
 	t.Cleanup(f.window.Close)
 
 	f.Editor = New("Diễn biến")
@@ -359,6 +358,15 @@ func TestTypingLaysOutOneBlockAndDrawsOneScreen(t *testing.T) {
 	expect(t, "only a screen is drawn", len(f.page.children) < 40, true)
 }
 
+func BenchmarkTyping(b *testing.B) {
+	f := openWith(b, theme.Options{Mouse: true}, longPage(300, 1000))
+	f.SetCursor(Position{"150", 500})
+	for b.Loop() {
+		f.TypedRune('a')
+		f.Undo()
+	}
+}
+
 func TestSamplePage(t *testing.T) {
 	for name, options := range map[string]theme.Options{"light": {Mode: theme.Light, Mouse: true}, "dark-touch": {Mode: theme.Dark}} {
 		t.Run(name, func(t *testing.T) {
@@ -380,7 +388,7 @@ func TestSamplePage(t *testing.T) {
 				{ID: "item", Text: "2. Dự toán ngân sách địa phương năm 2027", IsHeading: true},
 				turn("08:58", "Lưu Thị Hoài Ngân", "Thu tiền sử dụng đất mới đạt 95,7% dự toán. Đề nghị Sở Xây dựng nêu rõ thời hạn "+
 					"đấu giá hai khu đất ở phường Vọng Hải và phường Bến Lam.\nCần bố trí thêm vốn sửa chữa trường mầm non."),
-				{ID: "vote", IsReadOnly: true, Footer: widget.NewCard(widget.CardData{Title: "Biểu quyết 09:21", Compact: true}, func() {})},
+				{ID: "vote", IsReadOnly: true, Footer: widget.NewCard(widget.CardData{Title: "Biểu quyết", Compact: true}, func() {})},
 				conclusion,
 				{ID: "next", Placeholder: "Ghi ý kiến tiếp theo"},
 			})
@@ -391,4 +399,23 @@ func TestSamplePage(t *testing.T) {
 			uitest.SaveScreenshot(t, "textedit-"+name, f.window.Canvas())
 		})
 	}
+}
+
+func TestBrowserComposition(t *testing.T) {
+	f := open(t, Block{ID: "a", Text: "một"}, Block{ID: "b", Text: "tiếng !"})
+	f.SetCursor(Position{"b", 6})
+	value := f.doc.inputContext()
+	for _, word := range []string{"V", "Vie", "Viê", "Viêt", "Việt", "Việt"} {
+		f.typeDifference(value, "\ntiếng "+word)
+		value = "\ntiếng " + word
+		expect(t, "the composition goes on", endInSameWord(value, f.doc.inputContext()), true)
+	}
+	expect(t, "composed", f.Text("b"), "tiếng Việt!")
+
+	f.Undo()
+	expect(t, "undone", f.Text("b"), "tiếng !")
+
+	f.SetCursor(Position{"b", 0})
+	f.typeDifference(f.doc.inputContext(), "")
+	expect(t, "an on-screen Backspace at the start", f.Cursor(), Position{"a", 3})
 }

@@ -276,6 +276,7 @@ func (e *Editor) selectAll() {
 func (e *Editor) copySelection() {
 	if e.doc.hasSelection() {
 		input.CopyText(clipboardForm(e.doc.selectedText()))
+		e.OpenKeyboard() // a browser may have copied from another element
 	}
 }
 

@@ -469,7 +469,7 @@
 
   // Disable the browser's own gestures and context menu, which would interfere with the client.
   ["gesturestart", "gesturechange", "dblclick", "dragstart", "selectstart", "contextmenu"].forEach(function (name) {
-    document.addEventListener(name, function (e) { if (!/^(keyboard|keyboard-lines|start)$/.test(e.target.id)) e.preventDefault(); }, { passive: false });
+    document.addEventListener(name, function (e) { if (!/^(keyboard|keyboard-lines|keyboard-editor|start)$/.test(e.target.id)) e.preventDefault(); }, { passive: false });
   });
   polyfillClipboard();
   run();

@@ -13,7 +13,7 @@
   var announcementMillis = 15000, announcementTimer = 0;
 
   function isSharedInput(element) {
-    return element.id === "keyboard" || element.id === "keyboard-lines";
+    return element.id === "keyboard" || element.id === "keyboard-lines" || element.id === "keyboard-editor";
   }
 
   function isInMirror(target) {
@@ -141,7 +141,7 @@
     var pressesButton = isInMirror(e.target) && e.target.tagName === "BUTTON" && (e.key === "Enter" || e.key === " ") && !e.ctrlKey && !e.metaKey && !e.altKey;
     if (isBrowserKey(e) || pressesButton) {
       e.stopPropagation();
-    } else if (e.key === "Tab" && client && !e.isComposing) {
+    } else if (e.key === "Tab" && client && !e.isComposing && e.target.id !== "keyboard-editor") { // the editor handles Tab itself
       e.stopPropagation();
       if (e.type !== "keydown") return;
       client.flush(0);
