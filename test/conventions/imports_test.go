@@ -125,7 +125,7 @@ var importRules = []importRule{
 	},
 	{
 		reason:    "the shell and the shared parts know no screen",
-		packages:  uiFolder + "/shell " + uiFolder + "/display " + uiFolder + "/filepicker",
+		packages:  uiFolder + "/shell " + uiFolder + "/display " + uiFolder + "/entryfields " + uiFolder + "/filepicker",
 		scope:     transitive,
 		forbidden: uiFolder + "/*/*screen",
 	},
@@ -254,7 +254,7 @@ func TestFeaturesAndScreensHaveTheSameAreas(t *testing.T) {
 		t.Errorf("%s has the folders %v, and the areas are %v", featureFolder, featureAreas, areas)
 	}
 
-	common := []string{"app", "display", "filepicker", "kit", "shell", "uitest"}
+	common := []string{"app", "display", "entryfields", "filepicker", "kit", "shell", "uitest"}
 	got := slices.DeleteFunc(subfolders(t, uiFolder), func(name string) bool { return slices.Contains(common, name) })
 	if !slices.Equal(got, areas) {
 		t.Errorf("%s has the folders %v, and the areas are %v", uiFolder, got, areas)

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/entryfields"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -258,8 +259,14 @@ func (pp *Pages) openReplyForm(row desk.InviteeResponseRow, r meeting.RSVPReply)
 
 	reason := f.AddInput(i18n.T("rsvp.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReasonLen)
 	reason.ShowPresets(i18n.T("rsvp.away"), i18n.T("rsvp.other_meeting"), i18n.T("rsvp.ill"), i18n.T("rsvp.private"))
+	evidence := entryfields.New(pp.env, entryfields.Options{OnChanged: func() { f.Refresh() }})
 	f.Save = func() error {
-		a := meeting.GiveRSVP{Reply: r, Reason: reason.Value()}
+		source, ok := evidence.Source()
+		if !ok {
+			return nil
+		}
+
+		a := meeting.GiveRSVP{Entered: meeting.Entered{Entry: source}, Reply: r, Reason: reason.Value()}
 		if name != nil {
 			a.Name = name.Value()
 			a.Position = position.Value()
@@ -275,7 +282,7 @@ func (pp *Pages) openReplyForm(row desk.InviteeResponseRow, r meeting.RSVPReply)
 	}
 
 	label, _ := replyLabelAndIcon(r)
-	f.Open(label, i18n.T("common.save"), append(objects, reason.Object())...)
+	f.Open(label, i18n.T("common.save"), append(objects, reason.Object(), evidence.Object())...)
 }
 
 // openStandInForm creates an account for a stand-in from a name and a position, adds it to the meeting and shows its

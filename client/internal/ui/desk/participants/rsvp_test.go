@@ -8,8 +8,11 @@ import (
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/meeting/agendascreen"
+	"phonghop/server/servertest"
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/secretariat"
 )
 
 const (
@@ -87,6 +90,23 @@ func TestSecretaryRecordsAndUndoesReply(t *testing.T) {
 		expectReply(meeting.Coming, "")
 		w.Undo()
 		expectReply(meeting.Absent, "Lý do sức khỏe")
+	})
+}
+
+func TestReplyOnPaperKeepsItsScan(t *testing.T) {
+	runWithReplies(t, func(r *apptest.Room, w *apptest.Window) {
+		openReply(w, guestName)
+		w.Tap(i18n.T("rsvp.absent"))
+		w.ExpectNoText(i18n.T("entry.attach_scan"))
+		w.Tap(i18n.T("entry.paper"))
+		w.Desktop.Choose(apptest.File{Name: "don.pdf", Data: servertest.PDF("Đơn xin vắng", 1)})
+		w.Tap(i18n.T("entry.attach_scan"))
+		w.ExpectText("don.pdf")
+		w.Tap(i18n.T("common.save"))
+
+		got := r.State().Secretariat[""].Entry(secretariat.Key{Fact: secretariat.FactReply, Person: apptest.Guest})
+		apptest.ExpectEqual(r, "the evidence", got.Evidence, entry.Paper)
+		apptest.ExpectEqual(r, "the scan", got.Scan.Name, "don.pdf")
 	})
 }
 
