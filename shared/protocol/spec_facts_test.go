@@ -434,6 +434,12 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 		if strings.HasPrefix(row[0], "recusal.") { // the sample command is about the member
 			want[slices.Index(want, "invited")] = "member"
 		}
+		if row[0] == "entry.object_to" { // the sample command is about the member's turn
+			want = []string{"member"}
+		}
+		if row[0] == "entries.read" { // everybody who has an entry
+			want = append(want, "chair", "member")
+		}
 		if row[0] == "question.ask" { // the speaker and those waiting may ask too
 			want = append(want, "member", "invited")
 		}

@@ -134,8 +134,9 @@ func (s State) hasDebate(id ItemID) bool {
 	content := s.Contents[id]
 	wasPut := func(q floor.Question) bool {
 		hasItemRun := s.Items[id].TimeSpent > 0 || s.Current == id
-		wasSentInAdvance := q.State == floor.Asked && (!hasItemRun || q.AskedEarlier || s.IsForQuestions(id))
-		return q.Stands() && !wasSentInAdvance
+		wasNotCalled := q.State == floor.Asked || q.State == floor.Moved
+		wasSentInAdvance := wasNotCalled && (!hasItemRun || q.AskedEarlier || s.IsForQuestions(id))
+		return q.State != floor.Withdrawn && !wasSentInAdvance
 	}
 
 	return slices.ContainsFunc(s.Secretariat[id].Notes, func(n secretariat.Note) bool { return !n.IsBlank() }) ||
@@ -225,8 +226,8 @@ func (s State) ItemTakenAt(id ItemID) (first time.Time) {
 	}
 
 	add(cmp.Or(s.Items[id].TakenAt, s.Items[id].RunningSince))
-	if s.Items[id].State == Done && s.Items[id].TimeSpent > 0 && s.ItemOutcome(id) == Finished {
-		add(s.Items[id].DoneAt.Add(-s.Items[id].TimeSpent))
+	if item := s.Items[id]; item.TimeSpent > 0 && s.WasConsidered(id) { // also after a short run
+		add(laterOf(item.DoneAt, item.SuspendedAt))
 	}
 
 	for _, n := range s.Secretariat[id].Notes {

@@ -22,6 +22,7 @@ const (
 
 // The problems that may be true as they stand.
 const (
+	NoTimes            ProblemKind = "no_times"            // only the day of Sitting is recorded
 	LongSitting        ProblemKind = "long_sitting"        // it lasted longer than MaxUsualSitting
 	NoAttendance       ProblemKind = "no_attendance"       // nothing is recorded about a member
 	LateByTap          ProblemKind = "late_by_tap"         // only the time of a tap says that a person came late
@@ -94,7 +95,9 @@ func (s State) reviewObjections(item ItemID) (out []Problem) {
 func (s State) reviewSittings(restricted ItemID) (out []Problem) {
 	for i, x := range s.Sittings {
 		number := i + 1
-		if x.Ended.Sub(x.Started) > MaxUsualSitting {
+		if x.IsTimeUnknown {
+			out = append(out, Problem{Kind: NoTimes, Sitting: number})
+		} else if x.Ended.Sub(x.Started) > MaxUsualSitting {
 			out = append(out, Problem{Kind: LongSitting, Sitting: number})
 		}
 

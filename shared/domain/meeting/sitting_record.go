@@ -28,9 +28,10 @@ type SittingRecorded struct {
 	Started time.Time `json:"started"`
 	// Ended is zero while the sitting is in progress. In a command, zero leaves the end as it is.
 	Ended time.Time `json:"ended,omitzero"`
-	// Chairs and Handovers are as Presided and Handovers in Sitting.
-	Chairs    []PersonID  `json:"chairs"`
-	Handovers []time.Time `json:"handovers,omitempty"`
+	// IsTimeUnknown, Chairs and Handovers are as in Sitting, where Chairs is Presided.
+	IsTimeUnknown bool        `json:"is_time_unknown,omitempty"`
+	Chairs        []PersonID  `json:"chairs"`
+	Handovers     []time.Time `json:"handovers,omitempty"`
 }
 
 // Kind implements Command or Body.
@@ -45,7 +46,14 @@ var (
 // RecordOfSitting returns what is recorded about the sitting with a 1-based number, which must exist.
 func (s State) RecordOfSitting(number int) SittingRecorded {
 	x := s.Sittings[number-1]
-	return SittingRecorded{Sitting: number, Started: x.Started, Ended: x.Ended, Chairs: x.Presided, Handovers: x.Handovers}
+	return SittingRecorded{
+		Sitting:       number,
+		Started:       x.Started,
+		Ended:         x.Ended,
+		IsTimeUnknown: x.IsTimeUnknown,
+		Chairs:        x.Presided,
+		Handovers:     x.Handovers,
+	}
 }
 
 // ChairAt returns who presided over the sitting at a time, which is clamped to the sitting.
@@ -66,6 +74,7 @@ func (s State) applySittingRecorded(b SittingRecorded, _ Event) State {
 	s.Sittings = slices.Clone(s.Sittings)
 	x := &s.Sittings[b.Sitting-1]
 	x.Started = b.Started
+	x.IsTimeUnknown = b.IsTimeUnknown
 	x.Presided = b.Chairs
 	x.Handovers = b.Handovers
 	if !x.Ended.IsZero() {
@@ -81,6 +90,7 @@ func (s State) applySittingRecorded(b SittingRecorded, _ Event) State {
 func (b SittingRecorded) equal(o SittingRecorded) bool {
 	return b.Started.Equal(o.Started) &&
 		b.Ended.Equal(o.Ended) &&
+		b.IsTimeUnknown == o.IsTimeUnknown &&
 		slices.Equal(b.Chairs, o.Chairs) &&
 		slices.EqualFunc(b.Handovers, o.Handovers, time.Time.Equal)
 }

@@ -13,6 +13,8 @@ import (
 type Sitting struct {
 	Started time.Time `json:"started"`
 	Ended   time.Time `json:"ended,omitzero"`
+	// IsTimeUnknown is true if a secretary has recorded only the day. Started and Ended then only order the sittings.
+	IsTimeUnknown bool `json:"is_time_unknown,omitempty"`
 	// Presided lists the people who chaired the sitting, in order.
 	Presided []PersonID `json:"presided"`
 	// Handovers holds the time at which each person in Presided, except the first, took the chair.

@@ -129,12 +129,12 @@ func (a Attendance) formatTime(t time.Time) string {
 // introLines returns the time and venue of the sitting, and how many members attended.
 func (a Attendance) introLines() []string {
 	s := a.sitting
-	when := "Khai mạc lúc " + a.data.formatDateTime(s.Started)
+	when := "Khai mạc lúc " + a.data.sittingStart(s)
 	if s.Number > 1 {
-		when = "Bắt đầu lúc " + a.data.formatDateTime(s.Started)
+		when = "Bắt đầu lúc " + a.data.sittingStart(s)
 	}
 	if !s.Ended.IsZero() {
-		when += "; kết thúc lúc " + a.data.formatEnd(s.Started, s.Ended)
+		when += "; kết thúc lúc " + a.data.sittingEnd(s)
 	}
 
 	out := []string{when + "."}

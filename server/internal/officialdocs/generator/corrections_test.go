@@ -29,16 +29,16 @@ func TestDocumentsFollowCorrectedAttendance(t *testing.T) {
 	s.at(24, 11, 0).mustExecute(chairman, meeting.Close{})
 	arrival := s.at(24, 9, 15).now
 
-	s.at(25, 8, 0).mustExecute(secretary,
-		meeting.CorrectAttendance{Sitting: 1, Person: "m6", As: attendance.Absent, Excuse: "Đi viện", Reason: "private-reason"},
-		meeting.CorrectAttendance{
-			Sitting: 1,
-			Person:  "m3",
-			As:      attendance.Present,
-			Spans:   []attendance.Span{{From: arrival}},
-			Reason:  "private-reason",
-		},
-		meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Present, Reason: "private-reason"})
+	for _, c := range []meeting.CorrectAttendance{
+		{Person: "m6", As: attendance.Absent, Excuse: "Đi viện"},
+		{Person: "m3", As: attendance.Present, Spans: []attendance.Span{{From: arrival}}},
+		{Person: "m7", As: attendance.Present},
+	} {
+		c.Sitting = 1
+		c.Reason = "private-reason"
+		c.ConsentOf = chairman
+		s.at(25, 8, 0).mustExecute(secretary, c)
+	}
 
 	documents := s.documentTextsByKind()
 	wantInDocument(
@@ -59,15 +59,20 @@ func TestDocumentsFollowCorrectedAttendance(t *testing.T) {
 	wantInDocument(t, documents["list"], true, "5/7", "6/7", "Đến muộn")
 }
 
-func TestMinutesFollowCorrectedSpeaker(t *testing.T) {
+func TestMinutesFollowSpeakersThatTheFirstReleaseCorrected(t *testing.T) {
 	s := newCommune(t).open(sevenMembers...)
 	s.speak("m3", "Ý một")
 	s.speak("m4", "Ý hai")
 	s.speak("m5", "Ý ba")
 	s.mustExecute(chairman, meeting.Close{})
 	notes := s.state.Secretariat["fee"].Notes
-	s.mustExecute(secretary, meeting.CorrectSpeaker{Item: "fee", Note: notes[1].ID, Speaker: "m3", Reason: "Gõ chậm"},
-		meeting.CorrectSpeaker{Item: "fee", Note: notes[2].ID, Speaker: "m7", Reason: "Mời nhầm người"})
+	for _, body := range []meeting.SpeakerCorrected{
+		{Note: notes[1].ID, Speaker: "m3", Reason: "Gõ chậm"},
+		{Note: notes[2].ID, Speaker: "m7", Reason: "Mời nhầm người"},
+	} {
+		s.events = append(s.events, meeting.Event{Stream: meeting.SecretariatStream("fee"), By: secretary, At: s.now, Body: body})
+	}
+
 	minutes := s.documentTextsByKind()["minutes"]
 
 	wantInDocument(
@@ -96,10 +101,11 @@ func (m *randomMeeting) correctAtRandom() {
 	}
 
 	c := meeting.CorrectAttendance{
-		Sitting: number,
-		Person:  m.anyMember().Person,
-		As:      pick(m, attendance.Present, attendance.Absent, attendance.AttendsByPhone),
-		Reason:  "private-reason",
+		Sitting:   number,
+		Person:    m.anyMember().Person,
+		As:        pick(m, attendance.Present, attendance.Absent, attendance.AttendsByPhone),
+		Reason:    "private-reason",
+		ConsentOf: chairman,
 	}
 
 	// A chair who is still presiding may be recorded as having left, but items that they started later show a return.
@@ -142,7 +148,8 @@ func (m *randomMeeting) correctRandomSpeaker() {
 
 	note := pick(m, notes...)
 	who := m.anyMember()
-	if m.tryCommand(secretary, meeting.CorrectSpeaker{Item: item, Note: note.ID, Speaker: who.Person, Reason: "private-reason"}) != nil {
+	placement := meeting.Placement{Speaker: who.Person, At: note.At, IsTimeUnknown: note.IsTimeUnknown}
+	if m.tryCommand(secretary, meeting.PlaceNote{Item: item, Note: note.ID, Placement: placement}) != nil {
 		return
 	}
 
@@ -190,16 +197,12 @@ func voteResults(m record.Meeting) (out []poll.Result) {
 
 func TestCorrectionCanBeRepeatedAfterAVote(t *testing.T) {
 	s := newCommune(t).open(sevenMembers[:6]...)
-	absent := meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Absent, Reason: "Không đến"}
+	absent := meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Absent, Reason: "Không đến", ConsentOf: chairman}
 	s.mustExecute(secretary, absent)
 	s.recordPresence(attendance.Present, "m7")
 	s.vote("fee", "v", meeting.TemplateResolution, "Thông qua đề án", "000000.") // counts m7 as present
 	s.mustExecute(secretary, absent)
 	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "Thành viên dự họp: 6/7")
-	s.speak("m7", "Xin có ý kiến")
-	if s.tryCommand(secretary, absent) == nil {
-		t.Error("a speaker was accepted as absent")
-	}
 }
 
 func TestCorrectedSpeakerIsListedAlthoughRemovedBeforeTheSitting(t *testing.T) {

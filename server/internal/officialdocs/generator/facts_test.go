@@ -481,7 +481,7 @@ func TestDocumentsStateProgressOfAgendaItem(t *testing.T) {
 				s.mustExecute(chairman, setItem("ask", meeting.Running), setItem("ask", meeting.Done))
 			},
 			[]string{
-				"minutes: Nội dung 3. Hỏi đáp\n- ",
+				"minutes: Nội dung 1. Hỏi đáp\n- ",
 				"minutes: gửi trước chất vấn đối với",
 				"minutes: “Khi nào thu?”. Câu hỏi chưa được trả lời",
 			},

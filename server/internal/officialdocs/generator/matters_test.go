@@ -167,7 +167,7 @@ func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
 		"Kết luận kín":                  "fee",
 		"Việc kín":                      "fee",
 		"Việc chung":                    "",
-		"1. Đường liên thôn (nội dung 2 của chương trình)":                                                     "",
+		"1. Đường liên thôn":            "",
 		"- Lập dự toán. Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Trần Thị An. Thời hạn: ngày 15/12/2026.": "",
 	}
 
@@ -263,6 +263,6 @@ func TestNoticeHasNoSectionForAParentWithNothingOfItsOwn(t *testing.T) {
 	s.conclude("first", "Thống nhất báo cáo.", true)
 	s.mustExecute(chairman, meeting.Close{})
 	notice := s.documentTextsByKind()["notice"]
-	wantInDocument(t, notice, true, "Báo cáo (nội dung 3.1 của chương trình)")
+	wantInDocument(t, notice, true, "1. Báo cáo")
 	wantInDocument(t, notice, false, "Các báo cáo")
 }

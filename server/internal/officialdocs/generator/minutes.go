@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/record"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/official"
 )
 
@@ -54,7 +56,7 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 
 	end := blank + " giờ " + blank + ", ngày " + blank + " tháng " + blank + " năm 20" + blank
 	if !last.Ended.IsZero() {
-		end = s.formatDateTime(last.Ended)
+		end = s.timeInSitting(last, last.Ended)
 	}
 
 	what := s.terms("Phiên họp")
@@ -64,6 +66,23 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 
 	out.Body = append(out.Body, decree30.Paragraph(what+" kết thúc lúc "+end+"./."))
 	return s.issue(official.Minutes, out, last.Started), nil
+}
+
+// timeInSitting formats a time and date of a sitting. If only the day is known, the time is left to be filled in by hand.
+func (s MeetingData) timeInSitting(x record.Sitting, t time.Time) string {
+	if x.IsTimeUnknown {
+		return blank + " giờ " + blank + ", " + datefmt.LongDate(t.In(s.Zone))
+	}
+	return s.formatDateTime(t)
+}
+
+func (s MeetingData) sittingStart(x record.Sitting) string { return s.timeInSitting(x, x.Started) }
+
+func (s MeetingData) sittingEnd(x record.Sitting) string {
+	if x.IsTimeUnknown {
+		return blank + " giờ " + blank
+	}
+	return s.formatEnd(x.Started, x.Ended)
 }
 
 // hasUnapprovedConclusion reports whether the minutes and the notice print a conclusion that no chair has approved yet.
@@ -107,12 +126,12 @@ func (s MeetingData) signingChair(last record.Sitting) record.Person {
 // headerBlocks returns the time, place, chair and secretary.
 func (s MeetingData) headerBlocks(sittings []record.Sitting) (out []decree30.Block) {
 	if len(s.Meeting.Sittings) == 1 {
-		out = append(out, decree30.LabeledParagraph("Thời gian bắt đầu", s.formatDateTime(sittings[0].Started)+"."))
+		out = append(out, decree30.LabeledParagraph("Thời gian bắt đầu", s.sittingStart(sittings[0])+"."))
 	} else {
 		for _, x := range sittings {
 			out = append(out, decree30.LabeledParagraph(
 				fmt.Sprint("Buổi ", x.Number),
-				"từ "+s.formatDateTime(x.Started)+" đến "+s.formatEnd(x.Started, x.Ended)+".",
+				"từ "+s.sittingStart(x)+" đến "+s.sittingEnd(x)+".",
 			))
 		}
 	}

@@ -304,11 +304,21 @@ func (m *randomMeeting) checkAttendance(documents map[string]string) {
 		}
 
 		for name := range m.activePeopleBySitting[i] {
-			if strings.Contains(lists["Thành viên vắng mặt"], name) || !strings.Contains(section, name) {
+			isListedAsAbsent := strings.Contains(lists["Thành viên vắng mặt"], name) || !strings.Contains(section, name)
+			if isListedAsAbsent && !m.mustBeReviewed(i+1, name) {
 				m.t.Fatalf("sitting %d: %s acted but is not listed as attending:\n%s", i+1, name, section)
 			}
 		}
 	}
+}
+
+// mustBeReviewed reports whether the minutes cannot be submitted because a person spoke while recorded as absent from a sitting.
+func (m *randomMeeting) mustBeReviewed(sitting int, name string) bool {
+	problems := slices.Concat(m.state.Review(m.state.MinutesOf("")), m.state.Review(m.state.MinutesOf("staff")))
+	return slices.ContainsFunc(problems, func(p meeting.Problem) bool {
+		who, _ := m.state.Person(p.Person)
+		return p.Kind == meeting.AbsentSpeaker && p.Sitting == sitting && who.Name == name
+	})
 }
 
 // checkItems checks that every note, announced vote and approved conclusion appears exactly once where it belongs, and

@@ -16,6 +16,7 @@ import (
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/text"
 )
 
 // testingT is what tests, benchmarks and property tests have in common.
@@ -245,8 +246,9 @@ func (s *meetingScript) cast(item meeting.ItemID, id meeting.VoteID, ballots str
 	s.mustExecute(runner, meeting.CloseVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id})
 }
 
-func (s *meetingScript) conclude(item meeting.ItemID, text string, approve bool) {
-	s.mustExecute(secretary, meeting.RecordConclusion{Item: item, Text: text})
+func (s *meetingScript) conclude(item meeting.ItemID, words string, approve bool) {
+	old, _ := s.state.Contents[item].Conclusion()
+	s.mustExecute(secretary, meeting.RecordConclusion{Item: item, Text: words, Replaces: text.BaseOf(old.Text), Reason: "Ghi nhầm"})
 	if approve {
 		s.mustExecute(s.state.Presiding, meeting.ApproveConclusion{Item: item, Number: len(s.state.Contents[item].Conclusions)})
 	}
