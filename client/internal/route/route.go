@@ -123,6 +123,14 @@ type ChairConsole struct{ Meeting string }
 // Attendance is the roll call.
 type Attendance struct{ Meeting string }
 
+// RecordedAttendance is the secretary's list of who attended a sitting. Sitting counts from 1, and 0 means the latest. Person, if set,
+// opens that person's form.
+type RecordedAttendance struct {
+	Meeting string
+	Sitting int
+	Person  meeting.PersonID
+}
+
 // Recusals is the items on which members do not vote.
 type Recusals struct{ Meeting string }
 
@@ -246,6 +254,7 @@ func (Notes) isRoute()                  {}
 func (SpeakingNote) isRoute()           {}
 func (ChairConsole) isRoute()           {}
 func (Attendance) isRoute()             {}
+func (RecordedAttendance) isRoute()     {}
 func (Recusals) isRoute()               {}
 func (Questions) isRoute()              {}
 func (ServiceRequests) isRoute()        {}

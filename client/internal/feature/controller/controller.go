@@ -66,7 +66,7 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.RollCall = rollcall.New(c.Device)
 	c.Signing = signing.New(c.Device)
 	c.Speakers = speakers.New(c.Device)
-	c.Minutes = minutes.New(c.Device)
+	c.Minutes = minutes.New(c.Device, c.Drafts)
 	c.Exports = exports.New(c.Device)
 	c.Conclusions = conclusions.New(c.Device)
 	c.Official = officialdocs.New(c.Device)

@@ -189,6 +189,9 @@ func (m *randomMeeting) documentTextAboutSitting(number int) string {
 	data := m.data()
 	sitting := data.Meeting.Sittings[number-1]
 	data.Meeting.Sittings = data.Meeting.Sittings[:1]
+	for i := range data.Meeting.Items {
+		data.Meeting.Items[i].Number = "" // a later sitting may show that another item was taken first
+	}
 
 	text := fmt.Sprintln(data.attendancePart(sitting), data.noticeIntroText(sitting), plainText(data.Attendance(sitting).Document()))
 	for _, item := range data.Meeting.Items {

@@ -1,107 +1,157 @@
-// Package minutes lets a meeting's secretaries take notes on who said what, and correct attendance and speakers.
+// Package minutes lets a meeting's secretaries record what happened: who said what, who attended, and which items were taken.
 package minutes
 
 import (
-	"errors"
+	"cmp"
+	"maps"
 	"slices"
-	"strings"
+	"strconv"
 	"sync"
 	"time"
 
-	"github.com/google/uuid"
-
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
 )
 
-// NoteRow is one note.
-type NoteRow struct {
-	ID         secretariat.NoteID
-	Item       meeting.ItemID
-	ItemNumber string // item number, or "" for a general note
-	At         time.Time
-	// Speaker is the name of the person who was speaking, or "". AuthorName is the name of the note's author; it is set
-	// only if another secretary wrote the note.
-	Speaker, AuthorName string
-	Text                string
-	Edited              bool
+// DraftStore keeps text on the device, for the signed-in user. An empty text deletes a draft.
+type DraftStore interface {
+	LoadDraft(name string) string
+	SaveDraft(name, text string)
 }
 
-// ItemForNotes is an agenda item that notes can be taken on.
-type ItemForNotes struct {
-	ID                  meeting.ItemID
-	Number, Title       string
-	Running, Restricted bool
-}
-
-// View is the view model of a meeting's notes and of the note being written.
-type View struct {
-	Status       agenda.Status
-	CanTakeNotes bool
-	// Target is the item for the next note. Its ID is "" for a general note.
-	Target ItemForNotes
-	// Speaker is the name of the current speaker. While the user types a note, Speaker stays the name of the person who
-	// was speaking at the first keystroke.
-	Speaker string
-	// SpeakerIsAbsent means that the speaker is a member whom the roll call does not have as attending.
-	SpeakerIsAbsent bool
-	// Questions are those that are being answered in Target.
-	Questions []agenda.Question
-	// VotedCount and VoterCount are the turnout of the vote that is open on Target. VoterCount is 0 if there is none.
-	VotedCount, VoterCount int
-	// NeedsAmendedText means that a vote on Target waits for the secretary to upload the amended draft.
-	NeedsAmendedText bool
-	// TypingSince is when the user started typing, or zero.
-	TypingSince time.Time
-	// Rows holds the newest notes, up to the limit passed to NotesView. Total is the number of notes without that
-	// limit.
-	Rows  []NoteRow
-	Total int
-}
-
-// Service provides the note-taking view and commands.
+// Service provides the views and the actions of the proceedings. It is safe for concurrent use.
 type Service struct {
 	device device.Host
+	drafts DraftStore
 
+	// mu is held while texts are sent, so that a view never finds a text neither here nor in the meeting.
 	mu              sync.Mutex
-	draftsByMeeting map[string]noteDraft
-	login           *device.Login
+	unsentByMeeting map[string]*unsentTexts
 }
-
-// noteDraft records a note's agenda item and time at the moment when the user starts typing.
-type noteDraft struct {
-	Item      meeting.ItemID `json:"item"`
-	StartedAt time.Time      `json:"started_at"`
-}
-
-// draftsRecord is the record in the user's cache that holds draftsByMeeting. The text of a note survives a restart, and must
-// then keep its item, which may be restricted, and its speaker.
-const draftsRecord = "note-drafts"
 
 // New creates the service and registers its hooks with d.
-func New(d device.Host) *Service {
-	svc := &Service{device: d}
-	d.AddHooks(device.FeatureHooks{OnLoginStart: func(login *device.Login) {
+func New(d device.Host, drafts DraftStore) *Service {
+	svc := &Service{device: d, drafts: drafts}
+	d.AddHooks(device.FeatureHooks{OnLoginStart: func(*device.Login) {
 		svc.mu.Lock()
 		defer svc.mu.Unlock()
-		svc.login = login
-		svc.draftsByMeeting = nil
-		login.UserCache.LoadJSON(draftsRecord, &svc.draftsByMeeting)
+		svc.unsentByMeeting = nil
 	}})
 
 	return svc
 }
 
-// NotesView returns up to limit notes of an item, or of the whole meeting if itemID is "".
-func (svc *Service) NotesView(meetingID string, itemID meeting.ItemID, limit int) View {
-	device.PreferItem(svc.device, meetingID, itemID)
-	svc.mu.Lock()
-	draft := svc.draftsByMeeting[meetingID]
-	svc.mu.Unlock()
-	return buildView(svc.currentContext(meetingID), itemID, limit, draft)
+// Item is an agenda item that the user can write on. The ID "" stands for what belongs to no item.
+type Item struct {
+	ID                  meeting.ItemID
+	Number, Title       string
+	IsRunning, IsNested bool
+	IsRestricted        bool
+	Outcome             meeting.Outcome
+}
+
+// Person is a participant who can be named as a speaker.
+type Person struct {
+	device.PersonRow
+	// QueuePosition counts from 1 among those who have asked for the floor, and is 0 for the others.
+	QueuePosition int
+}
+
+// Turn is what one person said, or a speech that the floor proposes.
+type Turn struct {
+	ID secretariat.NoteID
+	meeting.Placement
+	SpeakerName, Text string
+	// IsProposed is true while only the chair's tap says that the person spoke.
+	IsProposed bool
+	// IsReporter marks the first turn of the item's reporter.
+	IsReporter bool
+	// IsSpeakerAbsent is true if a sitting has been opened, and the speaker is not recorded as attending it.
+	IsSpeakerAbsent bool
+	Sitting         int // 1-based, or 0 before the first
+	HasConflict     bool
+	// Err says why the text cannot be saved, or is nil.
+	Err error
+}
+
+// Vote is a vote in the room.
+type Vote struct {
+	ID       meeting.VoteID
+	Question string
+	State    meeting.VoteState
+	// IsManual is true if it was, or still can be, counted by hand. IsSending is true while this device has a command for it.
+	IsManual, IsSecret, IsSending bool
+	Result                        poll.Result
+	VotedCount, VoterCount        int
+}
+
+// Question is a formal question.
+type Question struct {
+	ID                             floor.QuestionID
+	AskerName, AddresseeName, Text string
+}
+
+// Entry is one thing that happened in an item. Exactly one of its pointers is set. At is zero for a vote that has not been held.
+type Entry struct {
+	At            time.Time
+	IsTimeUnknown bool
+	Turn          *Turn
+	Vote          *Vote
+	Question      *Question
+}
+
+// Conclusion is an item's conclusion, with what the user has typed.
+type Conclusion struct {
+	Text, ChairName         string
+	IsApproved, HasConflict bool
+	Err                     error // as in Turn
+}
+
+// Page is the view model of the proceedings of one item.
+type Page struct {
+	// CanRead is true for a secretary of a published meeting. CanWrite is false once the item's minutes are approved.
+	CanRead, CanWrite bool
+	Phase             meeting.Phase
+	Sittings          []meeting.SittingRecorded
+	Items             []Item // in agenda order, and then the one without an ID
+	People            []Person
+	// PresentCount of ExpectedCount people are recorded as attending the latest sitting. Only members count, if there are any.
+	PresentCount, ExpectedCount int
+
+	Item Item
+	// TakenAt is when the item was taken, or zero. NumberInMinutes is the number that documents give it.
+	TakenAt                       time.Time
+	NumberInMinutes, ReporterName string
+	Entries                       []Entry
+	Conclusion                    Conclusion
+	// NeedsAmendedText means that a vote on the item waits for the secretary to upload the amended draft.
+	NeedsAmendedText bool
+
+	// IsSaving is true while the server lacks something that the user has written, and IsOffline if that must wait.
+	IsSaving, IsOffline bool
+}
+
+// IsLive reports whether new turns get the present time.
+func (p Page) IsLive() bool { return isLive(p.Phase) }
+
+// isLive is also true before the first opening, which the chair may have forgotten.
+func isLive(phase meeting.Phase) bool {
+	return agenda.IsSittingInProgress(phase) || phase == meeting.Published
+}
+
+// Turn returns one of the page's turns.
+func (p Page) Turn(id secretariat.NoteID) (Turn, bool) {
+	for _, e := range p.Entries {
+		if e.Turn != nil && e.Turn.ID == id {
+			return *e.Turn, true
+		}
+	}
+	return Turn{}, false
 }
 
 type meetingContext struct{ agenda.MeetingContext }
@@ -110,171 +160,231 @@ func (svc *Service) currentContext(meetingID string) meetingContext {
 	return meetingContext{agenda.CurrentContext(svc.device, meetingID)}
 }
 
-func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft) View {
-	out := View{Status: c.Status(), CanTakeNotes: c.State.MayRead(c.Me, meeting.SecretariatStream(""))}
-	if !out.CanTakeNotes {
+// Items lists the items that the user can write on.
+func (svc *Service) Items(meetingID string) []Item { return svc.currentContext(meetingID).items() }
+
+func (c meetingContext) items() (out []Item) {
+	numbers := c.State.ItemNumbers()
+	for _, id := range append(slices.Clip(c.State.Agenda), "") {
+		if c.State.MayRead(c.Me, meeting.SecretariatStream(id)) {
+			out = append(out, Item{
+				ID:           id,
+				Number:       numbers[id],
+				Title:        c.State.ItemDetails(id).Title,
+				IsRunning:    id != "" && id == c.State.Current,
+				IsNested:     c.State.Items[id].Parent != "",
+				IsRestricted: c.State.Items[id].Restricted,
+				Outcome:      c.outcome(id),
+			})
+		}
+	}
+
+	return out
+}
+
+func (c meetingContext) outcome(id meeting.ItemID) meeting.Outcome {
+	if id == "" {
+		return meeting.NotOpened
+	}
+	return c.State.ItemOutcome(id)
+}
+
+// Page returns the proceedings of an item. If the user cannot write on that item, Page.Item is another one.
+func (svc *Service) Page(meetingID string, item meeting.ItemID) Page {
+	device.PreferItem(svc.device, meetingID, item)
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+
+	c := svc.currentContext(meetingID)
+	s := c.State
+	out := Page{Phase: s.Phase, Items: c.items(), CanRead: s.MayRead(c.Me, meeting.SecretariatStream(""))}
+	if !out.CanRead {
 		return out
 	}
 
-	on := c.itemForNextNote(itemID)
-	at := c.Now
-	if !draft.StartedAt.IsZero() {
-		on = draft.Item
-		at = draft.StartedAt
-		out.TypingSince = draft.StartedAt
+	out.Item = out.Items[max(0, slices.IndexFunc(out.Items, func(i Item) bool { return i.ID == item }))]
+	item = out.Item.ID
+	out.CanWrite = !s.IsCancelled() && !s.IsOfficialFrozen(s.MinutesOf(item))
+	out.People = c.people(item)
+	out.PresentCount, out.ExpectedCount = c.countAttendance()
+	for n := range s.Sittings {
+		out.Sittings = append(out.Sittings, s.RecordOfSitting(n+1))
 	}
 
-	out.Target = c.noteTarget(on, c.State.ItemNumbers())
-	speaker := c.State.Contents[on].Floor.SpeakerAt(at)
-	presence := c.State.Attendance.LatestEntry(speaker).As
-	out.Speaker = c.PersonName(speaker)
-	out.SpeakerIsAbsent = c.State.People[speaker].Member && presence != attendance.Present && presence != attendance.AttendsByPhone
-	out.Questions = c.QuestionsBeingAnswered(on)
-
-	if v, ok := c.State.Contents[on].ActiveVote(); ok && v.State == meeting.AcceptingBallots {
-		out.VotedCount = c.Voted(on, v).Len()
-		out.VoterCount = len(v.Roll.Voters)
+	unsent := svc.unsent(meetingID)
+	out.Entries = c.entries(item, unsent)
+	out.IsSaving = unsent.hasText() || c.Status().PendingCommands > 0
+	out.IsOffline = c.View.ConnState.IsDisconnected()
+	if item == "" {
+		return out
 	}
 
-	out.NeedsAmendedText = slices.ContainsFunc(c.State.Contents[on].Votes, func(v meeting.Voting) bool {
-		if v.State != meeting.Prepared || v.Plan.Kind != meeting.Adoption {
-			return false
-		}
-		refusal, ok := errors.AsType[*meeting.Refusal](c.State.Contents[on].CheckMatter(v))
-		return ok && refusal.Code == meeting.NeedsAmendedText
+	out.TakenAt = s.ItemTakenAt(item)
+	out.ReporterName = c.PersonName(s.ItemDetails(item).Reporter)
+	out.Conclusion = c.conclusion(item, unsent)
+	out.NeedsAmendedText = slices.ContainsFunc(s.Contents[item].Votes, func(v meeting.Voting) bool {
+		return v.State == meeting.Prepared && device.ErrorCode(s.Contents[item].CheckMatter(v)) == string(meeting.NeedsAmendedText)
 	})
-
-	out.Rows, out.Total = c.newestNoteRows(itemID, limit)
-	return out
-}
-
-// itemForNextNote returns the agenda item that the next note belongs to: the item with the given ID or, if the ID is
-// "", the running item.
-func (c meetingContext) itemForNextNote(itemID meeting.ItemID) meeting.ItemID {
-	if itemID == "" && c.State.MayRead(c.Me, meeting.SecretariatStream(c.State.Current)) {
-		return c.State.Current
-	}
-	return itemID
-}
-
-func (c meetingContext) noteTarget(id meeting.ItemID, numbers map[meeting.ItemID]string) ItemForNotes {
-	return ItemForNotes{
-		ID:         id,
-		Number:     numbers[id],
-		Title:      c.State.ItemDetails(id).Title,
-		Running:    id != "" && id == c.State.Current,
-		Restricted: c.State.Items[id].Restricted,
-	}
-}
-
-// newestNoteRows returns the newest notes of one item, or of all visible items if itemID is "".
-func (c meetingContext) newestNoteRows(itemID meeting.ItemID, limit int) (out []NoteRow, total int) {
-	numbers := c.State.ItemNumbers()
-	left := map[meeting.ItemID][]secretariat.Note{}
-	for item, d := range c.State.Secretariat {
-		if itemID == "" || itemID == item {
-			left[item] = d.Notes
-			total += len(d.Notes)
-		}
-	}
-
-	for len(out) < min(limit, total) {
-		newest := c.itemWithNewestNote(left)
-		notes := left[newest]
-		n := notes[len(notes)-1]
-		left[newest] = notes[:len(notes)-1]
-
-		row := NoteRow{
-			ID:         n.ID,
-			Item:       newest,
-			ItemNumber: numbers[newest],
-			At:         n.At,
-			Speaker:    c.PersonName(n.Speaker),
-			Text:       n.Text,
-			Edited:     !n.EditedAt.IsZero(),
-		}
-		if n.By != c.Me {
-			row.AuthorName = c.PersonName(n.By)
-		}
-
-		out = append(out, row)
-	}
-
-	return out, total
-}
-
-// itemWithNewestNote returns the agenda item that has the newest note. If the newest notes of several items have equal
-// times, it picks the item that is later in the agenda, so that the result is deterministic.
-func (c meetingContext) itemWithNewestNote(notesByItem map[meeting.ItemID][]secretariat.Note) (newest meeting.ItemID) {
-	var last time.Time
-	for _, id := range append([]meeting.ItemID{""}, c.State.Agenda...) {
-		if n := len(notesByItem[id]); n > 0 && !notesByItem[id][n-1].At.Before(last) {
-			newest = id
-			last = notesByItem[id][n-1].At
-		}
-	}
-	return newest
-}
-
-// NoteTargets lists the items that notes can be taken on.
-func (svc *Service) NoteTargets(meetingID string) []ItemForNotes {
-	s := svc.currentContext(meetingID)
-	numbers := s.State.ItemNumbers()
-	var out []ItemForNotes
-	for _, item := range s.State.Agenda {
-		if s.State.MayRead(s.Me, meeting.SecretariatStream(item)) {
-			out = append(out, s.noteTarget(item, numbers))
-		}
+	if s.WasConsidered(item) {
+		out.NumberInMinutes = s.NumbersInOrderTaken()[item]
 	}
 
 	return out
 }
 
-// UpdateNoteDraft must be called whenever the text of the note's input field changes. When the user types the first
-// character, it records the note's time and agenda item. When the field is cleared, it discards both. itemID is the
-// agenda item whose notes are shown, or "" for the whole meeting.
-func (svc *Service) UpdateNoteDraft(meetingID string, itemID meeting.ItemID, text string) {
-	s := svc.currentContext(meetingID)
-	svc.mu.Lock()
+// everyone returns the current and former participants by precedence, without projectors.
+func (c meetingContext) everyone() []meeting.Participant {
+	all := map[meeting.PersonID]meeting.Participant{}
+	maps.Copy(all, c.State.FormerParticipants)
+	maps.Copy(all, c.State.People)
+	maps.DeleteFunc(all, func(_ meeting.PersonID, p meeting.Participant) bool { return p.HasRole(meeting.Projector) })
+	return agenda.ParticipantsByPrecedence(meeting.State{People: all})
+}
 
-	_, begun := svc.draftsByMeeting[meetingID]
-	empty := strings.TrimSpace(text) == ""
-	switch {
-	case empty:
-		delete(svc.draftsByMeeting, meetingID)
-	case !begun:
-		if svc.draftsByMeeting == nil {
-			svc.draftsByMeeting = map[string]noteDraft{}
+func (c meetingContext) people(item meeting.ItemID) (out []Person) {
+	for _, p := range c.Participants() {
+		if c.State.MayBeNamedAsSpeaker(p.Person, item) {
+			out = append(out, Person{agenda.PersonRowOf(p), c.State.Contents[item].Floor.QueuePosition(p.Person)})
 		}
-		svc.draftsByMeeting[meetingID] = noteDraft{s.itemForNextNote(itemID), s.Now}
+	}
+	return out
+}
+
+// entries returns what happened in an item, oldest first, and then the votes that are still to come.
+func (c meetingContext) entries(item meeting.ItemID, unsent *unsentTexts) (out []Entry) {
+	for _, t := range c.turns(item, unsent) {
+		out = append(out, Entry{At: t.At, IsTimeUnknown: t.IsTimeUnknown, Turn: &t})
 	}
 
-	if begun == empty && svc.login != nil {
-		svc.login.UserCache.SaveJSON(draftsRecord, svc.draftsByMeeting)
+	content := c.State.Contents[item]
+	for _, q := range content.Floor.Questions {
+		if q.Stands() {
+			question := Question{ID: q.ID, AskerName: c.PersonName(q.Asker), AddresseeName: c.PersonName(q.To), Text: q.Text}
+			out = append(out, Entry{At: q.Since, Question: &question})
+		}
 	}
-	svc.mu.Unlock()
 
-	if begun == empty {
-		svc.device.MarkChanged()
+	var toCome []Entry
+	for _, v := range content.Votes {
+		e := Entry{At: cmp.Or(v.Closed, v.Opened), IsTimeUnknown: !c.State.HasKnownTime(v), Vote: c.vote(item, v)}
+		switch {
+		case v.Plan.InAdvance, v.State == meeting.Cancelled && v.Opened.IsZero():
+		case v.Opened.IsZero():
+			toCome = append(toCome, e)
+		default:
+			out = append(out, e)
+		}
+	}
+
+	slices.SortStableFunc(out, func(a, b Entry) int { return a.At.Compare(b.At) })
+	return append(out, toCome...)
+}
+
+func (c meetingContext) vote(item meeting.ItemID, v meeting.Voting) *Vote {
+	isSending := c.HasPendingVoteCommand(item, v.ID)
+	return &Vote{
+		ID:         v.ID,
+		Question:   v.Plan.Question,
+		State:      v.State,
+		IsManual:   (v.Opened.IsZero() || v.Cause == meeting.ClosedByManualTally) && !v.State.IsVoid(),
+		IsSecret:   v.Plan.Poll.Mode == poll.Secret,
+		IsSending:  isSending,
+		Result:     v.Result,
+		VotedCount: c.Voted(item, v).Len(),
+		VoterCount: len(v.Roll.Voters),
 	}
 }
 
-// TakeNote saves the text as a note.
-func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text string) (err error) {
-	svc.UpdateNoteDraft(meetingID, itemID, text)
-	svc.mu.Lock()
-	draft := svc.draftsByMeeting[meetingID]
-	svc.mu.Unlock()
-
-	err = svc.device.Submit(meetingID, meeting.TakeNote{
-		Item: draft.Item,
-		Note: secretariat.NoteID(uuid.NewString()),
-		At:   draft.StartedAt,
-		Text: text,
-	})
-	if err == nil {
-		svc.UpdateNoteDraft(meetingID, itemID, "")
+// turns returns the item's notes with the unsent texts, its new turns and its proposed speeches, by time.
+func (c meetingContext) turns(item meeting.ItemID, unsent *unsentTexts) (out []Turn) {
+	for _, n := range c.State.Secretariat[item].Notes {
+		if !n.IsBlank() || unsent.find(item, n.ID) != nil {
+			out = append(out, Turn{ID: n.ID, Placement: meeting.PlacementOf(n), Text: n.Text, HasConflict: n.HasConflict})
+		}
+	}
+	for _, speech := range c.State.ProposedSpeeches(item) {
+		out = append(out, Turn{ID: proposalID(speech), Placement: meeting.Placement{Speaker: speech.Person, At: speech.From}, IsProposed: true})
 	}
 
-	return err
+	for _, t := range unsent.Texts {
+		if t.Item != item || t.Note == "" {
+			continue
+		}
+
+		at := slices.IndexFunc(out, func(turn Turn) bool { return turn.ID == t.Note })
+		if at < 0 {
+			at = len(out)
+			out = append(out, Turn{ID: t.Note, Placement: t.Placement})
+		}
+		out[at].Text = t.Text
+		out[at].Err = t.err
+		out[at].IsProposed = out[at].IsProposed && t.Text == ""
+	}
+
+	slices.SortStableFunc(out, func(a, b Turn) int { return a.At.Compare(b.At) })
+	c.describeSpeakers(item, out)
+	return out
 }
+
+// proposalID is the ID that the note of a speech gets, so that two secretaries who both begin it write into one note.
+func proposalID(speech floor.PastSpeech) secretariat.NoteID {
+	return secretariat.NoteID("floor-" + strconv.FormatInt(speech.From.UnixMilli(), 10))
+}
+
+func (c meetingContext) describeSpeakers(item meeting.ItemID, turns []Turn) {
+	reporter := c.State.ItemDetails(item).Reporter
+	attendedBySitting := map[int]map[meeting.PersonID]meeting.Attendance{}
+	for i := range turns {
+		t := &turns[i]
+		t.SpeakerName = c.PersonName(t.Speaker)
+		t.Sitting = c.State.SittingOfNote(item, t.At)
+		if t.Speaker == "" {
+			continue
+		}
+
+		t.IsReporter = t.Speaker == reporter
+		if t.IsReporter {
+			reporter = ""
+		}
+
+		if t.Sitting > 0 && attendedBySitting[t.Sitting] == nil {
+			attendedBySitting[t.Sitting] = c.State.AttendanceAt(t.Sitting)
+		}
+		t.IsSpeakerAbsent = t.Sitting > 0 && !attendedBySitting[t.Sitting][t.Speaker].Attended
+	}
+}
+
+func (c meetingContext) conclusion(item meeting.ItemID, unsent *unsentTexts) Conclusion {
+	current, _ := c.State.Contents[item].Conclusion()
+	out := Conclusion{Text: current.Text, IsApproved: !current.ApprovedAt.IsZero()}
+	out.HasConflict = current.HasConflict && !out.IsApproved
+
+	if all := c.State.Sittings; len(all) > 0 {
+		takenAt := c.State.ItemTakenAt(item)
+		x := all[c.State.SittingOfNote(item, cmp.Or(takenAt, c.Now))-1]
+		if len(x.Presided) == 1 {
+			out.ChairName = c.PersonName(x.Presided[0])
+		}
+	}
+
+	if t := unsent.find(item, ""); t != nil {
+		out.Text = t.Text
+		out.Err = t.err
+		out.IsApproved = out.IsApproved && t.Reason == ""
+	}
+
+	return out
+}
+
+// entered returns what a command states about its evidence if the user is not asked: after a sitting, that of the sitting's own entry.
+func (c meetingContext) entered() meeting.Entered {
+	if isLive(c.State.Phase) {
+		return meeting.Entered{}
+	}
+
+	key := secretariat.Key{Fact: secretariat.FactSitting, Subject: strconv.Itoa(len(c.State.Sittings)), Person: c.State.Presiding}
+	return meeting.Entered{Entry: entry.Source{Evidence: c.State.Secretariat[""].Entry(key).Evidence}}
+}
+
+// Entered returns the evidence for a command about which the user is not asked. After a sitting, it is that of the sitting's own entry.
+func (svc *Service) Entered(meetingID string) meeting.Entered { return svc.currentContext(meetingID).entered() }

@@ -294,7 +294,7 @@ func (t *tab) menu() (out []widget.MenuItem) {
 func (t *tab) correct() {
 	if editor := t.editor; editor != nil {
 		editor.closePassage()
-		openCorrections(t.Env, t.meetingID, editor.saver.reload)
+		t.Shell.Go(route.RecordedAttendance{Meeting: t.meetingID})
 	}
 }
 

@@ -249,7 +249,7 @@ func (v *conclusionPage) openEditor() {
 
 // UnsavedConclusions returns the items whose conclusion has a different text in a draft on this device, and can still be saved.
 func UnsavedConclusions(env shell.Env, meetingID string) (out []agenda.ItemRow) {
-	for _, item := range env.Minutes.NoteTargets(meetingID) {
+	for _, item := range env.Minutes.Items(meetingID) {
 		if text := pane.DraftText(env.Drafts, conclusionDraftKey(meetingID, item.ID)); text != "" {
 			if v := env.Conclusions.Conclusion(meetingID, item.ID); v.CanWrite && text != v.Item.Conclusion.Text {
 				out = append(out, v.Item)

@@ -76,7 +76,7 @@ func newConclusionForm(env shell.Env, meetingID string, item meeting.ItemID, onS
 }
 
 // refresh updates everything but the field, and offers the given notes for insertion.
-func (v *conclusionForm) refresh(notes []minutes.NoteRow) {
+func (v *conclusionForm) refresh(notes []minutes.Turn) {
 	v.conclusionView = v.Conclusions.Conclusion(v.meetingID, v.item)
 	conclusion := v.conclusionView.Item.Conclusion
 	changed := v.conflictBanner.RebuildIfChanged(conclusion, func() fyne.CanvasObject {
@@ -110,7 +110,7 @@ func (v *conclusionEditor) Model() any {
 	if v.Language != i18n.CurrentLanguage() {
 		v.conclusionForm = newConclusionForm(v.Env, v.meetingID, v.item, v.onSaved)
 	}
-	v.refresh(v.Minutes.NotesView(v.meetingID, v.item, maxInsertableNotes).Rows)
+	v.refresh(v.Minutes.LatestTurns(v.meetingID, v.item, maxInsertableNotes))
 	return v.conclusionView.CanWrite
 }
 
@@ -148,7 +148,7 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 type insertableModel struct {
 	votes    []agenda.ItemVote
 	speakers []device.PersonRow
-	notes    []minutes.NoteRow
+	notes    []minutes.Turn
 }
 
 // buildInsertableTexts lists the vote results, the speakers and the secretary's notes of the item for insertion.
@@ -192,7 +192,7 @@ func (v *conclusionForm) buildInsertableTexts(m insertableModel) fyne.CanvasObje
 	}
 
 	for _, n := range m.notes {
-		subtitle := display.JoinWithDots(datefmt.Time(n.At.Local()), n.Speaker)
+		subtitle := display.JoinWithDots(datefmt.Time(n.At.Local()), n.SpeakerName)
 		written = append(written, add(icons.Pencil, n.Text, subtitle, n.Text))
 	}
 
