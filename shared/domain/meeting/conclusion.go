@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/text"
 )
@@ -237,4 +239,39 @@ func (d *decision) approveConclusion(c ApproveConclusion) error {
 
 	d.emit(c.Item, ConclusionApproved{c.Number})
 	return nil
+}
+
+// DayOfItem returns the day of the sitting that took an item, or else of the last one, as 2006-01-02. The dates in the item's
+// conclusion count from it. It is "" before the first sitting.
+func (s State) DayOfItem(item ItemID) (day string) {
+	taken := s.ItemTakenAt(item)
+	for i, x := range s.Sittings {
+		if i == 0 || taken.IsZero() || !x.Started.After(taken) {
+			day = string(org.DateOf(x.Started))
+		}
+	}
+	return day
+}
+
+// IsNoticeIssued reports whether a notice that covers an item has been issued.
+func (s State) IsNoticeIssued(item ItemID) bool {
+	return slices.ContainsFunc(s.versionsCovering(item, official.Notice), official.Version.WasIssued)
+}
+
+// IsConclusionIssued reports whether an item's notice has been issued or, if none was ever submitted, its minutes. From then on,
+// the item's tasks do not depend on their sentences.
+func (s State) IsConclusionIssued(item ItemID) bool {
+	versions := s.versionsCovering(item, official.Notice)
+	if len(versions) == 0 {
+		versions = s.versionsCovering(item, official.Minutes)
+	}
+	return slices.ContainsFunc(versions, official.Version.WasIssued)
+}
+
+func (s State) versionsCovering(item ItemID, kind official.Kind) []official.Version {
+	ref := OfficialRef{Type: kind}
+	if s.Items[item].Restricted {
+		ref.Item = item
+	}
+	return s.OfficialDocument(ref).Versions
 }

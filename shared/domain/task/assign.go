@@ -115,7 +115,8 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 		return assigned, err
 	}
 
-	assigned.Due, err = d.checkDueDate(c.Due, c.IssuedAt)
+	// A meeting may be written up after the deadlines that it set.
+	assigned.Due, err = d.checkDueDate(c.Due, c.IssuedAt, c.Source.Meeting != "" && c.Parent == "")
 	return assigned, err
 }
 
@@ -167,8 +168,8 @@ func (t Task) IsInAssignerChain(who PersonID) bool {
 // due date is checked against the time when it was written, not when it arrived.
 const maxOfflineDelay = 60 * 24 * time.Hour
 
-// checkDueDate checks that due is a date that had not passed when the command was issued.
-func (d *decision) checkDueDate(due string, issuedAt time.Time) (string, error) {
+// checkDueDate checks that due is a date and, unless mayHavePassed, that it had not passed when the command was issued.
+func (d *decision) checkDueDate(due string, issuedAt time.Time, mayHavePassed bool) (string, error) {
 	if due == "" {
 		return "", nil
 	}
@@ -180,7 +181,7 @@ func (d *decision) checkDueDate(due string, issuedAt time.Time) (string, error) 
 	if issuedAt.IsZero() || issuedAt.After(d.now) || d.now.Sub(issuedAt) > maxOfflineDelay {
 		issuedAt = d.now
 	}
-	if due < issuedAt.In(workday.VietnamTimeZone).Format(time.DateOnly) && !d.actor.IsClockInDoubt {
+	if due < issuedAt.In(workday.VietnamTimeZone).Format(time.DateOnly) && !d.actor.IsClockInDoubt && !mayHavePassed {
 		return "", newRefusal(meeting.Invalid, "due")
 	}
 
@@ -222,8 +223,10 @@ type Amend struct {
 	Ref
 	Description string  `json:"description"`
 	Helpers     []Party `json:"helpers,omitempty"`
-	// Conclusion, if above Source.Conclusion, confirms that the task agrees with that revision of its conclusion.
+	// Conclusion, if not 0, says that the description is the task's sentence in that revision of its conclusion.
 	Conclusion int `json:"conclusion,omitempty"`
+	// Unmark separates the task from its sentence. It stays a task of the item.
+	Unmark bool `json:"unmark,omitempty"`
 }
 
 // Amended changes the description and the helpers.
@@ -232,6 +235,7 @@ type Amended struct {
 	Description string  `json:"description"`
 	Helpers     []Party `json:"helpers,omitempty"`
 	Conclusion  int     `json:"conclusion,omitempty"` // raises Source.Conclusion
+	Unmark      bool    `json:"unmark,omitempty"`     // sets it to 0
 }
 
 // Kind implements Command and Body.
@@ -247,21 +251,23 @@ func (c Amend) decide(d *decision) error {
 	}
 
 	helpers, err := normalizeHelpers(c.Helpers, d.task.Assignee.Person)
-	isConclusionInRange := c.Conclusion >= 0 && c.Conclusion <= meeting.MaxConclusions
+	isConclusionInRange := c.Conclusion >= 0 && c.Conclusion <= maxConclusionNumber
+	unmarks := c.Unmark && d.task.Source.Conclusion > 0
 	switch {
 	case err != nil:
 		return err
-	case d.task.State == Withdrawn, d.task.IsFinished() && c.Conclusion == 0: // the notice also prints completed tasks
+	case d.task.State == Withdrawn, d.task.IsFinished() && c.Conclusion == 0 && !c.Unmark: // a completed task still has its sentence
 		return newRefusal(meeting.BadState, string(d.task.State))
 	case !isConclusionInRange || (c.Conclusion > 0 && d.task.Source.Conclusion == 0):
 		return newRefusal(meeting.Invalid, "conclusion")
+	case unmarks:
 	case what == d.task.Description && c.Conclusion <= d.task.Source.Conclusion && slices.EqualFunc(helpers, d.task.Helpers, samePerson):
 		return nil
-	case d.task.IsFinished() && c.Conclusion <= d.task.Source.Conclusion:
+	case d.task.IsFinished() && c.Conclusion < max(d.task.Source.Conclusion, 1):
 		return newRefusal(meeting.BadState, string(d.task.State))
 	}
 
-	d.emit(Amended{Ref: c.Ref, Description: what, Helpers: helpers, Conclusion: c.Conclusion})
+	d.emit(Amended{Ref: c.Ref, Description: what, Helpers: helpers, Conclusion: c.Conclusion, Unmark: unmarks})
 	return nil
 }
 
@@ -274,6 +280,10 @@ func (b Amended) apply(t Task, step *HistoryStep) Task {
 	t.Description = b.Description
 	t.Helpers = b.Helpers
 	t.Source.Conclusion = max(t.Source.Conclusion, b.Conclusion)
+	if b.Unmark {
+		t.Source.Conclusion = 0
+	}
+
 	return t
 }
 

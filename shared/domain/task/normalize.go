@@ -92,9 +92,12 @@ func (s Source) namesEnclosingParts() bool {
 	}
 }
 
+// maxConclusionNumber only keeps the number within 32 bits. Every autosave of a conclusion raises it.
+const maxConclusionNumber = 1<<31 - 1
+
 func (s Source) hasNumbersInRange() bool {
 	inRange := func(n, limit int) bool { return n >= 0 && n <= limit }
-	return inRange(s.Version, meeting.MaxVersions) && inRange(s.Page, meeting.MaxPages) && inRange(s.Conclusion, meeting.MaxConclusions)
+	return inRange(s.Version, meeting.MaxVersions) && inRange(s.Page, meeting.MaxPages) && inRange(s.Conclusion, maxConclusionNumber)
 }
 
 // normalize validates and normalizes the message in place.

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
@@ -20,41 +21,69 @@ type Proposal struct {
 	Due         string
 }
 
-// ProposeFromConclusion extracts tasks from the sentences of a conclusion that assign work to the room's people and
-// units, such as "Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng hoàn thiện phương án, trình trước ngày
-// 15/12/2026". A task for a unit goes to the unit's highest-ranking person. today has the format 2006-01-02. A date
-// without a year means its next occurrence. A sentence that starts with "Giao" and an unknown name has no assignee.
-func ProposeFromConclusion(conclusion string, people []roster.Person, today string) []Proposal {
-	names := indexNamesByFirstWord(people)
-	var out []Proposal
-	sentences := splitSentences(conclusion)
-	for i, s := range sentences {
-		words := tokenize(withFullOfficeName(withFullNames(s, people), people))
-		lead, after := names.findAssignee(words, ParseDueDate(s, today) != "" && !decides.MatchString(s))
-		if lead == "" && !assignmentToAName.MatchString(s) {
-			continue
-		}
-		if long := []rune(s); len(long) > MaxText {
-			s = string(long[:MaxText])
-		}
+// Sentence is a sentence of a conclusion, with the task that it would give.
+type Sentence struct {
+	Proposal
+	// From and To are its offsets in runes. They exclude a bullet or list number, and include the final punctuation.
+	From, To int
+	// IsAssignment is true if it gives work to somebody, who may not be on the roster.
+	IsAssignment bool
+}
 
-		p := Proposal{Description: listNumber.ReplaceAllString(s, ""), Assignee: lead, Due: ParseDueDate(s, today)}
-		if p.Due == "" && i+1 < len(sentences) && deadlineClause.MatchString(sentences[i+1]) {
-			if other, _ := names.findAssignee(tokenize(sentences[i+1]), true); other == "" {
-				p.Due = ParseDueDate(sentences[i+1], today)
+// Read splits a conclusion into sentences, and finds those that assign work to the room's people and units, such as "Giao Sở Tài
+// chính chủ trì, phối hợp với Sở Xây dựng hoàn thiện phương án, trình trước ngày 15/12/2026". A task for a unit goes to the unit's
+// highest-ranking person. A date without a year means its next occurrence from day, which has the format 2006-01-02. A sentence
+// that starts with "Giao" and an unknown name has no assignee.
+func Read(conclusion string, people []roster.Person, day string) Reading {
+	r := Reading{Sentences: splitSentences(conclusion), people: people, day: day}
+	if len(r.Sentences) == 0 {
+		return r
+	}
+
+	names := indexNamesByFirstWord(people)
+	for i := range r.Sentences {
+		s := &r.Sentences[i]
+		r.plain = append(r.plain, plainSentence(s.Description))
+		s.Due = ParseDueDate(s.Description, day)
+
+		words := tokenize(withFullOfficeName(withFullNames(s.Description, people), people))
+		lead, after := names.findAssignee(words, s.Due != "" && !decides.MatchString(s.Description))
+		s.Assignee = lead
+		s.IsAssignment = lead != "" || assignmentToAName.MatchString(s.Description)
+
+		if s.Due == "" && i+1 < len(r.Sentences) && deadlineClause.MatchString(r.Sentences[i+1].Description) {
+			next := r.Sentences[i+1].Description
+			if other, _ := names.findAssignee(tokenize(next), true); other == "" {
+				s.Due = ParseDueDate(next, day)
 			}
 		}
 
 		for _, who := range append(names.peopleNamedFrom(words, after), names.findHelpers(words)...) {
-			if who != lead && !slices.Contains(p.Helpers, who) && len(p.Helpers) < MaxHelpers {
-				p.Helpers = append(p.Helpers, who)
+			if s.IsAssignment && who != lead && !slices.Contains(s.Helpers, who) && len(s.Helpers) < MaxHelpers {
+				s.Helpers = append(s.Helpers, who)
 			}
 		}
-
-		out = append(out, p)
 	}
 
+	return r
+}
+
+// ProposeFromConclusion returns the tasks of the sentences that Read takes as assignments.
+func ProposeFromConclusion(conclusion string, people []roster.Person, day string) (out []Proposal) {
+	for _, s := range Read(conclusion, people, day).Sentences {
+		if s.IsAssignment {
+			out = append(out, s.Proposal)
+		}
+	}
 	return out
+}
+
+// ReadSentence returns the first task that a description proposes, or else only its deadline.
+func ReadSentence(description string, people []roster.Person, day string) Proposal {
+	if all := ProposeFromConclusion(description, people, day); len(all) > 0 {
+		return all[0]
+	}
+	return Proposal{Description: description, Due: ParseDueDate(description, day)}
 }
 
 // deadlineClause matches a clause that may give the deadline of the task before it.
@@ -267,18 +296,29 @@ func (index namesByFirstWord) findHelpers(words []string) (out []PersonID) {
 	return out
 }
 
-// splitSentences splits a conclusion at line breaks, semicolons and full stops, and strips list bullets.
-func splitSentences(conclusion string) (out []string) {
+// splitSentences splits a conclusion at line breaks, semicolons and full stops. It sets only the offsets and the Description,
+// which has no bullet or list number, and at most MaxText runes.
+func splitSentences(conclusion string) (out []Sentence) {
 	runes := []rune(conclusion)
 	from := 0
 	cut := func(to int) {
-		s := strings.TrimSpace(strings.TrimLeftFunc(string(runes[from:to]), func(r rune) bool {
+		rest := strings.TrimLeftFunc(string(runes[from:to]), func(r rune) bool {
 			return unicode.IsSpace(r) || strings.ContainsRune("-–•+*", r)
-		}))
-		if s != "" {
-			out = append(out, s)
-		}
+		})
+		rest = listNumber.ReplaceAllString(rest, "")
+		words := []rune(strings.TrimRightFunc(rest, unicode.IsSpace))
 		from = to + 1
+		if len(words) == 0 {
+			return
+		}
+
+		s := Sentence{From: to - utf8.RuneCountInString(rest)}
+		s.Description = string(words[:min(len(words), MaxText)])
+		s.To = s.From + len(words)
+		if to < len(runes) && runes[to] != '\n' {
+			s.To = to + 1
+		}
+		out = append(out, s)
 	}
 
 	for i, r := range runes {
@@ -309,7 +349,7 @@ func endsSentence(runes []rune, i int) bool {
 	word := string(runes[from:i])
 	length := len([]rune(word))
 	isYearOrAcronym := length > 3 && !strings.Contains(word, ".")
-	isOrdinaryWord := length > 1 && strings.ToUpper(word) != word
+	isOrdinaryWord := (length > 1 || word == "ý") && strings.ToUpper(word) != word // as in "đồng ý" (agreed)
 	return isOrdinaryWord || isYearOrAcronym || strings.ContainsRune(word, '/')
 }
 

@@ -59,7 +59,7 @@ func (c SetDue) decide(d *decision) error {
 		return nil
 	}
 
-	due, err := d.checkDueDate(c.Due, c.IssuedAt)
+	due, err := d.checkDueDate(c.Due, c.IssuedAt, decides && d.task.IsMark())
 	switch {
 	case err != nil:
 		return err

@@ -89,7 +89,7 @@ type Source struct {
 	Version    int                `json:"version,omitempty"`
 	Page       int                `json:"page,omitempty"`
 	Vote       meeting.VoteID     `json:"vote,omitempty"`
-	Conclusion int                `json:"conclusion,omitempty"` // 1-based revision of the conclusion
+	Conclusion int                `json:"conclusion,omitempty"` // revision that had the task's sentence; see Task.IsMark
 	// Title is the title of the source document, for example "Thông báo kết luận số 45/TB-VP". It tells people who did
 	// not attend the meeting where the task came from.
 	Title string `json:"title,omitempty"`

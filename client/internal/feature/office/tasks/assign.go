@@ -113,15 +113,6 @@ func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
 	return d
 }
 
-// assigneeCandidates returns the people who may be suggested as assignees. Normally this is the whole roster. For a
-// task from a restricted agenda item, it is only the people who may see that item; the user must pick anyone else by
-// hand.
-func assigneeCandidates(room roster.State, item meeting.AgendaItem) []roster.Person {
-	return slices.DeleteFunc(room.SortedPeople(), func(p roster.Person) bool {
-		return item.Restricted && !slices.Contains(item.Audience, p.ID)
-	})
-}
-
 // ParseTaskSentence extracts the assignee, helpers and deadline from a sentence that the user is typing. The source
 // argument says where the task comes from. Values that are not found are empty.
 func (svc *Service) ParseTaskSentence(
@@ -129,23 +120,32 @@ func (svc *Service) ParseTaskSentence(
 	source task.Source,
 ) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string) {
 	v := svc.device.SessionView()
-	today := svc.today()
-	all := task.ProposeFromConclusion(sentence, assigneeCandidates(v.Roster, v.Meetings[source.Meeting].Items[source.Item]), today)
-	if len(all) > 0 {
-		return all[0].Assignee, all[0].Helpers, all[0].Due
+	m := v.Meetings[source.Meeting]
+	day := svc.today()
+	if source.Conclusion > 0 {
+		day = cmp.Or(m.DayOfItem(source.Item), day)
 	}
-	return "", nil, task.ParseDueDate(sentence, today)
+
+	p := task.ReadSentence(sentence, task.Candidates(v.Roster, m.Items[source.Item]), day)
+	return p.Assignee, p.Helpers, p.Due
 }
 
-// NewConclusionTask returns an empty draft of a task that comes from the conclusion of an agenda item. The draft's
-// assigner is the presiding chair.
-func (svc *Service) NewConclusionTask(meetingID string, item meeting.ItemID) TaskDraft {
+// NewItemTask returns an empty draft of a task that comes from an agenda item, and marks no sentence. Its assigner is the
+// presiding chair, or the user if the chair has no account.
+func (svc *Service) NewItemTask(meetingID string, item meeting.ItemID) TaskDraft {
 	v := svc.device.SessionView()
 	m := v.Meetings[meetingID]
-	_, number := m.Contents[item].Conclusion()
-	draft := TaskDraft{Assigner: presidingChair(m), Source: task.Source{Meeting: meetingID, Item: item, Conclusion: number}}
-	if draft.Assigner == v.Me.ID {
+	draft := TaskDraft{Assigner: presidingChair(m), Source: task.Source{Meeting: meetingID, Item: item}}
+	if draft.Assigner == v.Me.ID || m.People[draft.Assigner].HasNoAccount {
 		draft.Assigner = ""
 	}
 	return draft
+}
+
+// PartyOf adds the name and the unit to a party that the server has not filled in yet.
+func (svc *Service) PartyOf(p task.Party) task.Party {
+	if p.Name != "" {
+		return p
+	}
+	return task.PartyOf(svc.device.SessionView().Roster, p.Person)
 }

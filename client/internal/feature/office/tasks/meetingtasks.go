@@ -26,6 +26,21 @@ type meetingTasks struct {
 // MeetingTasks returns other people's tasks from a meeting that the user prepares or chairs, or from all such meetings for "".
 // It returns the last known list, and fetches a newer one in the background. isLoaded is false until the server has answered.
 func (svc *Service) MeetingTasks(meetingID string) (rows []TaskRow, isLoaded bool) {
+	others, isLoaded := svc.otherPeoplesTasks(meetingID)
+	if len(others) == 0 {
+		return nil, isLoaded
+	}
+
+	s := svc.newTaskRowContext()
+	for _, t := range others {
+		rows = append(rows, s.buildReadOnlyRow(t))
+	}
+
+	slices.SortStableFunc(rows, compareUrgency)
+	return rows, true
+}
+
+func (svc *Service) otherPeoplesTasks(meetingID string) (_ []task.Task, isLoaded bool) {
 	svc.mu.Lock()
 	entry := svc.meetingTasks[meetingID]
 	now := svc.device.Now()
@@ -46,17 +61,8 @@ func (svc *Service) MeetingTasks(meetingID string) (rows []TaskRow, isLoaded boo
 	if isDue {
 		svc.fetchMeetingTasks(meetingID, entry)
 	}
-	if len(known.tasks) == 0 {
-		return nil, known.isLoaded
-	}
 
-	s := svc.newTaskRowContext()
-	for _, t := range known.tasks {
-		rows = append(rows, s.buildReadOnlyRow(t))
-	}
-
-	slices.SortStableFunc(rows, compareUrgency)
-	return rows, true
+	return known.tasks, known.isLoaded
 }
 
 func (svc *Service) fetchMeetingTasks(meetingID string, entry *meetingTasks) {
@@ -110,11 +116,16 @@ func (s taskRowContext) buildReadOnlyRow(t task.Task) TaskRow {
 	}
 }
 
-func (svc *Service) tasksOfItem(meetingID string, item meeting.ItemID) []task.Task {
-	all := slices.Clone(svc.device.SessionView().Tasks.All())
-	others, _ := svc.MeetingTasks(meetingID)
-	for _, r := range others {
-		all = append(all, r.Task)
+// tasksOfItem returns the user's and other people's tasks from an item. isLoaded is as in MeetingTasks.
+func (svc *Service) tasksOfItem(meetingID string, item meeting.ItemID) (out []task.Task, isLoaded bool) {
+	others, isLoaded := svc.otherPeoplesTasks(meetingID)
+	for _, list := range [][]task.Task{svc.device.SessionView().Tasks.All(), others} {
+		for _, t := range list {
+			isOfItem := t.Source.Meeting == meetingID && t.Source.Item == item
+			if isOfItem && !slices.ContainsFunc(out, func(o task.Task) bool { return o.ID == t.ID }) {
+				out = append(out, t)
+			}
+		}
 	}
-	return slices.DeleteFunc(all, func(t task.Task) bool { return t.Source.Meeting != meetingID || t.Source.Item != item })
+	return out, isLoaded
 }

@@ -3,19 +3,15 @@
 package tasks
 
 import (
-	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/google/uuid"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 )
@@ -40,7 +36,7 @@ type TaskRow struct {
 	HasUnsentCommand bool
 	// HasUnseenChange means that someone else changed the task since the user last viewed it on this device.
 	HasUnseenChange bool
-	// NeedsRevision is true if the task is outdated. It is false while its meeting is not loaded.
+	// NeedsRevision is true if the task disagrees with its sentence. It is false while its meeting is not loaded.
 	NeedsRevision bool
 	// IsReadOnly is true for a row of MeetingTasks.
 	IsReadOnly bool
@@ -121,7 +117,7 @@ type boardCacheKey struct {
 	minute               time.Time
 	unsentCount          int
 	readStateChangeCount int
-	conclusionCount      int // revisions, in all loaded meetings
+	conclusionCount      int // revisions and issued conclusions, in all loaded meetings
 	loaded               bool
 }
 
@@ -142,8 +138,12 @@ func (svc *Service) currentBoardCacheKey() boardCacheKey {
 	}
 
 	for _, m := range v.Meetings {
-		for _, content := range m.Contents {
-			b.conclusionCount += len(content.Conclusions)
+		for item, content := range m.Contents {
+			_, number := content.Conclusion()
+			b.conclusionCount += number
+			if number > 0 && m.IsConclusionIssued(item) {
+				b.conclusionCount++
+			}
 		}
 	}
 
@@ -223,7 +223,7 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 		HasUnseenChange:  !s.isSeen(t),
 	}
 
-	r.NeedsRevision = t.IsOutdated(s.view.Meetings[t.Source.Meeting].Contents[t.Source.Item].Conclusions)
+	r.NeedsRevision = isOutdated(s.view, t)
 	if t.IsFinished() {
 		return r
 	}
@@ -300,73 +300,6 @@ type TaskDraft struct {
 	// Revises is the task that came from an earlier wording of this sentence, or "". AssignTask then updates that task.
 	Revises task.ID
 }
-
-// SuggestConclusionTasks extracts task drafts from the text of an item's conclusion, skipping those already assigned.
-// The assigner is the presiding chair.
-func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID) []TaskDraft {
-	drafts, _ := svc.matchConclusionTasks(meetingID, item)
-	for _, t := range svc.outdatedTasks(meetingID, item) { // its changed sentence must not be assigned a second time
-		revised := task.Sentences(svc.RevisionOf(t).Description)
-		drafts = slices.DeleteFunc(drafts, func(d TaskDraft) bool { return slices.Equal(task.Sentences(d.Description), revised) })
-	}
-	return drafts
-}
-
-// HasUnassignedTasks reports whether an item's conclusion gives more tasks than were assigned from it. A task whose wording
-// was changed counts as assigned.
-func (svc *Service) HasUnassignedTasks(meetingID string, item meeting.ItemID) bool {
-	drafts, reworded := svc.matchConclusionTasks(meetingID, item)
-	return len(drafts) > reworded
-}
-
-// matchConclusionTasks returns the sentences of a conclusion that match no task, and how many of the item's tasks match no sentence.
-func (svc *Service) matchConclusionTasks(meetingID string, item meeting.ItemID) (drafts []TaskDraft, unmatchedTasks int) {
-	v := svc.device.SessionView()
-	m := v.Meetings[meetingID]
-	conclusion, number := m.Contents[item].Conclusion()
-	in := proposalInput{Text: conclusion.Text, Today: svc.today(), People: v.Roster.People, Item: m.Items[item]}
-
-	proposed := proposals.Get(v.Memo, meetingID+"/"+string(item), in)
-	if len(proposed) == 0 {
-		return nil, 0
-	}
-
-	assigner := presidingChair(m)
-	if assigner == v.Me.ID {
-		assigner = ""
-	}
-
-	assigned := map[task.ID]string{}
-	for _, x := range svc.tasksOfItem(meetingID, item) {
-		assigned[x.ID] = strings.TrimSuffix(x.Description, ".")
-	}
-
-	texts := slices.Collect(maps.Values(assigned))
-	for _, p := range proposed {
-		if !slices.Contains(texts, strings.TrimSuffix(p.Description, ".")) {
-			drafts = append(drafts, TaskDraft{
-				Description: p.Description,
-				DueDate:     p.Due,
-				Assignee:    p.Assignee,
-				Helpers:     slices.Clone(p.Helpers),
-				Assigner:    assigner,
-				Source:      task.Source{Meeting: meetingID, Item: item, Conclusion: number},
-			})
-		}
-	}
-
-	return drafts, max(0, len(assigned)-(len(proposed)-len(drafts)))
-}
-
-type proposalInput struct {
-	Text, Today string
-	People      map[roster.PersonID]roster.Person
-	Item        meeting.AgendaItem
-}
-
-var proposals = memo.New("proposed tasks", func(in proposalInput) []task.Proposal {
-	return task.ProposeFromConclusion(in.Text, assigneeCandidates(roster.State{People: in.People}, in.Item), in.Today)
-})
 
 // presidingChair returns the current or last presiding chair, or else the most senior chair.
 func presidingChair(m meeting.State) meeting.PersonID {

@@ -22,6 +22,7 @@ type IconButton struct {
 	label, name     string // name is the label before it was removed
 	labelBesideIcon bool
 	selected        bool
+	isInline        bool
 	chip            *Chip // drawn in place of the icon and label; may be nil
 }
 
@@ -65,6 +66,12 @@ func (b *IconButton) WithLabelBeside() *IconButton {
 func (b *IconButton) AsChip(kind ChipKind) *IconButton {
 	b.chip = NewChip(b.label, kind).WithIcon(b.icon)
 	return b
+}
+
+// AsInlineChip is like AsChip, for a line of text: the button is only as high as the chip.
+func (b *IconButton) AsInlineChip(kind ChipKind) *IconButton {
+	b.isInline = true
+	return b.AsChip(kind)
 }
 
 // WithoutLabel removes the label to save space and returns the button.
@@ -155,6 +162,9 @@ func (b *IconButton) size() fyne.Size {
 	icon := theme.Scaled(theme.IconSize)
 	if b.label == "" {
 		return fyne.NewSize(side, side)
+	}
+	if b.isInline {
+		return fyne.NewSize(b.chip.NaturalWidth(), b.chip.HeightFor(b.chip.NaturalWidth()))
 	}
 	if b.chip != nil {
 		return fyne.NewSize(max(side, b.chip.NaturalWidth()), side)

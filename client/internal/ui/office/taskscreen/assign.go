@@ -178,6 +178,12 @@ func (v *assignTaskForm) parseDescription() {
 		v.details.draft.Helpers = slices.DeleteFunc(helpers, func(id meeting.PersonID) bool { return !isCandidate(id) })
 	}
 
+	if !tasks.IsSameSentence(v.Field.Text(), v.initialDraft.Description) {
+		v.details.draft.Source.Conclusion = 0
+	} else {
+		v.details.draft.Source = v.initialDraft.Source
+	}
+
 	if !v.fieldsSetByUser.due {
 		v.details.draft.DueDate = cmp.Or(due, v.initialDraft.DueDate)
 	}
@@ -216,13 +222,19 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 		d.Helpers = helpers
 		v.fieldsSetByUser.lead = true
 		v.Shell.Redraw()
-	}), dueDateField(v.Env, d.DueDate, func(due string) {
+	}), dueDateField(v.Env, d.DueDate, d.Source.Conclusion > 0, func(due string) {
 		d.DueDate = due
 		v.fieldsSetByUser.due = true
 		v.Shell.Redraw()
 	}))
 	if len(v.details.candidates.ChairsUserMayAssignFor) > 0 && d.Revises == "" {
 		objects = append(objects, v.assignerField())
+	}
+
+	if d.Source.Conclusion > 0 {
+		objects = append(objects, widget.NewText(i18n.T("task.printed_as_sentence"), widget.StyleSecondary))
+	} else if d.Source.Item != "" && d.Source.Document == "" && d.Parent == "" {
+		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("task.not_printed"), "", nil))
 	}
 
 	return widget.Column(theme.Gap, objects...)

@@ -42,7 +42,7 @@ func LacksTasks(env shell.Env, meetingID string, item meeting.ItemID) bool {
 	return isLoaded && env.Tasks.HasUnassignedTasks(meetingID, item)
 }
 
-// HasOutdatedTasks reports whether an item's conclusion has changed since a task was copied from it, and the user may assign tasks.
+// HasOutdatedTasks reports whether a task of an item disagrees with its sentence in the conclusion, and the user may assign tasks.
 func HasOutdatedTasks(env shell.Env, meetingID string, item meeting.ItemID) bool {
 	return env.Tasks.CanAssignTasks() && env.Tasks.HasOutdatedTasks(meetingID, item)
 }
@@ -70,7 +70,7 @@ func loadConclusionTasks(env shell.Env, meetingID string, item meeting.ItemID, r
 		set.CanAssign = true
 		set.People = g.People
 		set.SuggestedTasks = env.Tasks.SuggestConclusionTasks(meetingID, item)
-		set.BlankDraft = env.Tasks.NewConclusionTask(meetingID, item)
+		set.BlankDraft = env.Tasks.NewItemTask(meetingID, item)
 		set.HasOutdated = HasOutdatedTasks(env, meetingID, item)
 	}
 
@@ -91,18 +91,14 @@ func conclusionTaskCards(env shell.Env, set tasksFromConclusion) (out []fyne.Can
 
 	for _, w := range set.SuggestedTasks {
 		lead := ""
-		due := i18n.T("task.no_due")
 		if at := slices.IndexFunc(set.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {
 			lead = set.People[at].Name
-		}
-		if w.DueDate != "" {
-			due = i18n.T("task.due", display.FormatDueDate(w.DueDate))
 		}
 
 		data := widget.CardData{
 			Badge:       widget.Badge{Icon: icons.Plus},
 			Title:       display.Truncate(w.Description, maxTaskTitleRunes),
-			Subtitle:    display.JoinWithDots(lead, due),
+			Subtitle:    display.JoinWithDots(lead, dueText(w.DueDate)),
 			ShowChevron: true,
 		}
 
@@ -122,6 +118,13 @@ func conclusionTaskCards(env shell.Env, set tasksFromConclusion) (out []fyne.Can
 	}
 
 	return out
+}
+
+func dueText(due string) string {
+	if due == "" {
+		return i18n.T("task.no_due")
+	}
+	return i18n.T("task.due", display.FormatDueDate(due))
 }
 
 // conclusionText returns the current conclusion of the item that the task comes from.

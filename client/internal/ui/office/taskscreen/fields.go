@@ -79,8 +79,8 @@ func helpersField(
 		}})
 }
 
-// dueDateField selects a day from today on. dueDate has the form 2006-01-02, or is empty for no due date.
-func dueDateField(env shell.Env, dueDate string, onPicked func(dueDate string)) fyne.CanvasObject {
+// dueDateField selects a day, from today on unless mayHavePassed. dueDate has the form 2006-01-02, or is empty for no due date.
+func dueDateField(env shell.Env, dueDate string, mayHavePassed bool, onPicked func(dueDate string)) fyne.CanvasObject {
 	parse := func(date string) time.Time {
 		day, _ := time.ParseInLocation(time.DateOnly, date, workday.VietnamTimeZone) // zero for ""
 		return day
@@ -94,7 +94,7 @@ func dueDateField(env shell.Env, dueDate string, onPicked func(dueDate string)) 
 	return input.NewDropDownField(i18n.T("task.due_label"), text, i18n.T("task.no_due"), input.Calendar{
 		Today:     parse(env.Tasks.TaskMonthCalendar(time.Time{}).TodayDate),
 		Selected:  parse(dueDate),
-		NoPast:    true,
+		NoPast:    !mayHavePassed,
 		NoneLabel: i18n.T("task.no_due"),
 		DaysOff:   func(first time.Time) []bool { return env.Tasks.TaskMonthCalendar(first).DaysOff },
 		OnPicked: func(day time.Time) {

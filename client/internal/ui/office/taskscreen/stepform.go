@@ -210,7 +210,7 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 	}
 
 	if f.action.needsDate {
-		objects = append(objects, dueDateField(f.Env, f.model.dueDate, func(due string) {
+		objects = append(objects, dueDateField(f.Env, f.model.dueDate, false, func(due string) {
 			f.model.dueDate = due
 			f.Shell.Redraw()
 		}))
