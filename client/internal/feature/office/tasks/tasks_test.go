@@ -173,7 +173,7 @@ func TestSuggestConclusionTasks(t *testing.T) {
 	v.Tasks = task.Apply(v.Tasks, task.Event{By: "van", At: agendatest.CommandTime, Body: task.Assigned{
 		Ref:         task.Ref{Task: "u"},
 		Description: "Soạn công văn",
-		Source:      all[1].Source,
+		Source:      task.Source{Meeting: "m", Item: "1"},
 		Assigner:    task.Party{Person: "tuong"},
 		Assignee:    task.Party{Person: "nv"},
 	}})
