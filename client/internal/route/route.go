@@ -123,14 +123,6 @@ type ChairConsole struct{ Meeting string }
 // Attendance is the roll call.
 type Attendance struct{ Meeting string }
 
-// RecordedAttendance is the secretary's list of who attended a sitting. Sitting counts from 1, and 0 means the latest. Person, if set,
-// opens that person's form.
-type RecordedAttendance struct {
-	Meeting string
-	Sitting int
-	Person  meeting.PersonID
-}
-
 // Recusals is the items on which members do not vote.
 type Recusals struct{ Meeting string }
 
@@ -212,6 +204,35 @@ func (r NewMeeting) Address() string {
 	return "/meetings/new"
 }
 
+// RecordedAttendance is the secretary's list of who attended a sitting. Sitting counts from 1, and 0 means the latest. Person, if set,
+// opens that person's form.
+type RecordedAttendance struct {
+	Meeting string
+	Sitting int
+	Person  meeting.PersonID
+}
+
+// Address implements DeskRoute.
+func (r RecordedAttendance) Address() string { return "/meeting/" + r.Meeting }
+
+// Review is the secretary's list of what is missing or contradictory in the facts of a document.
+type Review struct {
+	Meeting string
+	Ref     meeting.OfficialRef
+	// Warnings returns other sentences for the list. OnSubmit adds the button that submits the document. Both may be nil.
+	Warnings func() []string
+	OnSubmit func()
+}
+
+// Address implements DeskRoute.
+func (r Review) Address() string { return "/meeting/" + r.Meeting }
+
+// PastMeeting is the form that writes up a meeting which was held without the program.
+type PastMeeting struct{}
+
+// Address implements DeskRoute.
+func (PastMeeting) Address() string { return "/meetings/past" }
+
 // PollEditor is the editor of a poll, or of a new one if ID is "".
 type PollEditor struct{ ID string }
 
@@ -269,6 +290,8 @@ func (TaskOrigin) isRoute()             {}
 func (Poll) isRoute()                   {}
 func (LibraryCopy) isRoute()            {}
 func (NewMeeting) isRoute()             {}
+func (Review) isRoute()                 {}
+func (PastMeeting) isRoute()            {}
 func (PollEditor) isRoute()             {}
 func (Administration) isRoute()         {}
 func (Statistics) isRoute()             {}

@@ -164,6 +164,8 @@ func (a *App) openInPlace(address string) {
 	isPollEditor := console == "poll" && a.Shell.HasDesk()
 	switch {
 	case id == "": // the address names only the place
+	case address == route.PastMeeting{}.Address() && a.Shell.HasDesk() && a.Agenda.Meetings().CanCreate:
+		a.Shell.Go(route.PastMeeting{})
 	case place == shell.PlaceMeetings && a.Shell.HasDesk() && a.Agenda.Meetings().CanDraft():
 		a.Shell.Go(route.NewMeeting{IsCopy: address == route.NewMeeting{IsCopy: true}.Address()})
 	case place == shell.PlaceOpinions && isPollEditor: // it is opened below

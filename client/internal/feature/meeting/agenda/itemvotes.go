@@ -121,6 +121,9 @@ func (c MeetingContext) HasPendingVoteCommand(item meeting.ItemID, vote meeting.
 		case meeting.EnterManualTally:
 			of.item = cmd.Item
 			of.vote = cmd.Vote
+		case meeting.RecordCount:
+			of.item = cmd.Item
+			of.vote = cmd.Vote
 		case meeting.CorrectManualTally:
 			of.item = cmd.Item
 			of.vote = cmd.Vote

@@ -89,11 +89,19 @@ func (c meetingContext) countAttendance() (present, expected int) {
 	return present, expected
 }
 
-// MarkPresent records people as present throughout a sitting.
-func (svc *Service) MarkPresent(meetingID string, sitting int, people ...meeting.PersonID) error {
+// Correction is what a change needs if an announced result rests on what it changes.
+type Correction struct {
+	Reason    string
+	ConsentOf meeting.PersonID
+}
+
+// MarkPresent records people as present throughout a sitting. It stops at the first refusal.
+func (svc *Service) MarkPresent(meetingID string, sitting int, correction Correction, people ...meeting.PersonID) error {
 	entered := svc.Entered(meetingID)
 	for _, who := range people {
 		c := meeting.CorrectAttendance{Entered: entered, Sitting: sitting, Person: who, As: attendance.Present}
+		c.Reason = correction.Reason
+		c.ConsentOf = correction.ConsentOf
 		if err := svc.device.Submit(meetingID, c); err != nil {
 			return err
 		}
@@ -197,18 +205,34 @@ func peopleNamed(name string, people []roster.Person) []roster.Person {
 	})
 }
 
-// AddAttendee adds a person to a meeting as a guest, unless they take part, and records them as present at the latest sitting.
-func (svc *Service) AddAttendee(meetingID string, p meeting.Participant) error {
-	s := svc.currentContext(meetingID).State
-	if _, takesPart := s.People[p.Person]; !takesPart {
-		p.WholeMeetingGuest = true
-		if err := svc.device.Submit(meetingID, meeting.SetParticipant{Participant: p}); err != nil {
-			return err
+// RosterNames lists the names of the people who have an account.
+func (svc *Service) RosterNames() (out []string) {
+	for _, p := range svc.device.SessionView().Roster.SortedPeople() {
+		if p.Kind != roster.KindProjector {
+			out = append(out, p.Name)
 		}
 	}
+	return out
+}
 
-	if len(s.Sittings) == 0 || s.AttendanceAt(len(s.Sittings))[p.Person].Attended {
-		return nil
+// isSamePerson reports whether a typed name means a participant. One without an account is known only by name and position.
+func isSamePerson(typed, p meeting.Participant) bool {
+	isNamesake := typed.HasNoAccount && p.HasNoAccount && text.ExactForm(typed.Name) == text.ExactForm(p.Name)
+	return typed.Person == p.Person || (isNamesake && (typed.Position == "" || text.FoldedForm(typed.Position) == text.FoldedForm(p.Position)))
+}
+
+// AddAttendee adds a person to a meeting as a guest, unless they take part, and records them as present at the latest sitting. It
+// returns the person's ID in the meeting.
+func (svc *Service) AddAttendee(meetingID string, p meeting.Participant) (meeting.PersonID, error) {
+	c := svc.currentContext(meetingID)
+	people := c.Participants()
+	if at := slices.IndexFunc(people, func(other meeting.Participant) bool { return isSamePerson(p, other) }); at >= 0 {
+		return people[at].Person, nil
 	}
-	return svc.MarkPresent(meetingID, len(s.Sittings), p.Person)
+
+	p.WholeMeetingGuest = true
+	if err := svc.device.Submit(meetingID, meeting.SetParticipant{Participant: p}); err != nil || len(c.State.Sittings) == 0 {
+		return p.Person, err
+	}
+	return p.Person, svc.MarkPresent(meetingID, len(c.State.Sittings), Correction{}, p.Person)
 }

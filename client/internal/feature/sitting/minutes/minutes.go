@@ -86,8 +86,10 @@ type Vote struct {
 	State    meeting.VoteState
 	// IsManual is true if it was, or still can be, counted by hand. IsSending is true while this device has a command for it.
 	IsManual, IsSecret, IsSending bool
-	Result                        poll.Result
 	VotedCount, VoterCount        int
+	// Verdict and Headline are those of an announced result.
+	Verdict  poll.Verdict
+	Headline poll.Phrase
 }
 
 // Question is a formal question.
@@ -152,6 +154,31 @@ func (p Page) Turn(id secretariat.NoteID) (Turn, bool) {
 		}
 	}
 	return Turn{}, false
+}
+
+// NextItem returns the first item from the page's own on that has not been taken, or else an earlier one. An item that the chair has begun
+// while the user wrote on another comes first.
+func (p Page) NextItem() (Item, bool) {
+	var leaves []Item
+	first := 0
+	for i, item := range p.Items {
+		if item.IsRunning && item.ID != p.Item.ID {
+			return item, true
+		}
+		if item.ID != "" && item.ID == p.Item.ID {
+			first = len(leaves)
+		}
+		if item.ID != "" && (item.IsNested || !p.Items[i+1].IsNested) {
+			leaves = append(leaves, item)
+		}
+	}
+
+	for _, item := range slices.Concat(leaves[first:], leaves[:first]) {
+		if item.Outcome == meeting.NotOpened {
+			return item, true
+		}
+	}
+	return Item{}, false
 }
 
 type meetingContext struct{ agenda.MeetingContext }
@@ -281,18 +308,22 @@ func (c meetingContext) entries(item meeting.ItemID, unsent *unsentTexts) (out [
 }
 
 func (c meetingContext) vote(item meeting.ItemID, v meeting.Voting) *Vote {
-	isSending := c.HasPendingVoteCommand(item, v.ID)
-	return &Vote{
+	out := &Vote{
 		ID:         v.ID,
 		Question:   v.Plan.Question,
 		State:      v.State,
 		IsManual:   (v.Opened.IsZero() || v.Cause == meeting.ClosedByManualTally) && !v.State.IsVoid(),
 		IsSecret:   v.Plan.Poll.Mode == poll.Secret,
-		IsSending:  isSending,
-		Result:     v.Result,
+		IsSending:  c.HasPendingVoteCommand(item, v.ID),
 		VotedCount: c.Voted(item, v).Len(),
 		VoterCount: len(v.Roll.Voters),
 	}
+	if v.State == meeting.Announced && !out.IsSending {
+		out.Verdict = v.Result.Verdict
+		out.Headline = v.Result.VerdictHeadline(v.Plan.Poll)
+	}
+
+	return out
 }
 
 // turns returns the item's notes with the unsent texts, its new turns and its proposed speeches, by time.
@@ -387,4 +418,6 @@ func (c meetingContext) entered() meeting.Entered {
 }
 
 // Entered returns the evidence for a command about which the user is not asked. After a sitting, it is that of the sitting's own entry.
-func (svc *Service) Entered(meetingID string) meeting.Entered { return svc.currentContext(meetingID).entered() }
+func (svc *Service) Entered(meetingID string) meeting.Entered {
+	return svc.currentContext(meetingID).entered()
+}

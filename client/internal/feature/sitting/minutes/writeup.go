@@ -1,7 +1,10 @@
 package minutes
 
 import (
+	"regexp"
 	"slices"
+	"strings"
+	"time"
 
 	"github.com/google/uuid"
 
@@ -9,6 +12,7 @@ import (
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 )
 
 // PastMeeting is a meeting that was held without the program.
@@ -58,7 +62,13 @@ func (c meetingContext) writeUpCommands(m PastMeeting) (out []meeting.Command, e
 	m.Ends = m.Sitting.Ended
 	add(meeting.Create{Description: m.Description, Creator: meeting.Participant{}.WithDetailsOf(me)})
 
-	present := append([]meeting.Participant{m.Chair}, m.Attendees...)
+	present := []meeting.Participant{m.Chair}
+	for _, p := range m.Attendees {
+		if !slices.ContainsFunc(present, func(other meeting.Participant) bool { return isSamePerson(p, other) }) {
+			present = append(present, p)
+		}
+	}
+
 	for _, p := range present {
 		known, takesPart := s.People[p.Person]
 		switch {
@@ -78,7 +88,7 @@ func (c meetingContext) writeUpCommands(m PastMeeting) (out []meeting.Command, e
 	add(meeting.RecordSitting{Entered: entered, SittingRecorded: m.Sitting, Closes: true})
 
 	entered.Entry.Scan = entry.Scan{} // the notebook also has what others said
-	for _, p := range m.Attendees {
+	for _, p := range present[1:] {
 		add(meeting.CorrectAttendance{Entered: entered, Sitting: 1, Person: p.Person, As: attendance.Present})
 	}
 
@@ -105,29 +115,105 @@ func (svc *Service) AddItem(meetingID, title string) (meeting.ItemID, error) {
 // State returns the state of a meeting, for the forms that change one of its facts.
 func (svc *Service) State(meetingID string) meeting.State { return svc.currentContext(meetingID).State }
 
-// ItemsTaken lists the items that were considered, in the order taken.
-func (svc *Service) ItemsTaken(meetingID string) (out []Item) {
-	c := svc.currentContext(meetingID)
-	numbers := c.State.NumbersInOrderTaken()
-	for _, id := range c.State.ItemsInOrderTaken() {
-		if c.State.WasConsidered(id) {
-			out = append(out, Item{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, IsNested: c.State.Items[id].Parent != ""})
-		}
-	}
-	return out
+// ChangeItem changes the details of an item.
+func (svc *Service) ChangeItem(meetingID string, id meeting.ItemID, change func(*meeting.ItemDetails)) error {
+	s := svc.State(meetingID)
+	details := s.ItemDetails(id)
+	change(&details)
+	return svc.device.Submit(meetingID, meeting.ChangeItem{ID: id, Type: s.Items[id].Kind, Details: details, Minutes: s.Items[id].Minutes})
 }
 
-// TakeEarlier records that an item was taken before the sibling that now precedes it.
-func (svc *Service) TakeEarlier(meetingID string, id meeting.ItemID) error {
-	c := svc.currentContext(meetingID)
+// CanRemoveItem reports whether an item can be taken off the agenda.
+func (svc *Service) CanRemoveItem(meetingID string, id meeting.ItemID) bool {
+	return svc.currentContext(meetingID).WouldCommandChangeState(meeting.RemoveItem{ID: id})
+}
+
+// orderWithEarlier returns the items that were taken, with one of them before the sibling that now precedes it. It is nil without one.
+func (c meetingContext) orderWithEarlier(id meeting.ItemID) []meeting.ItemID {
 	order := slices.DeleteFunc(c.State.ItemsInOrderTaken(), func(other meeting.ItemID) bool { return !c.State.WasConsidered(other) })
 	at := slices.Index(order, id)
 	for before := at - 1; before >= 0; before-- {
 		if c.State.Items[order[before]].Parent == c.State.Items[id].Parent {
 			order[at], order[before] = order[before], order[at]
-			return svc.device.Submit(meetingID, meeting.OrderItems{Entered: c.entered(), Order: order})
+			return order
 		}
 	}
 
 	return nil
+}
+
+// CanTakeEarlier reports whether TakeEarlier would change the order.
+func (svc *Service) CanTakeEarlier(meetingID string, id meeting.ItemID) bool {
+	return svc.currentContext(meetingID).orderWithEarlier(id) != nil
+}
+
+// TakeEarlier records that an item was taken before the sibling that now precedes it.
+func (svc *Service) TakeEarlier(meetingID string, id meeting.ItemID) error {
+	c := svc.currentContext(meetingID)
+	if order := c.orderWithEarlier(id); order != nil {
+		return svc.device.Submit(meetingID, meeting.OrderItems{Entered: c.entered(), Order: order})
+	}
+	return nil
+}
+
+// listMarker matches the number or the dash before an entry of a list, but not a year.
+var listMarker = regexp.MustCompile(`^\s*(\d{1,2}[.)/]\s+|[-–+•]\s*)`)
+
+// ParseTitles reads one title from each line that is not blank, without a number or a dash before it.
+func ParseTitles(lines string) (out []string) {
+	for line := range strings.Lines(lines) {
+		if title := strings.TrimSpace(listMarker.ReplaceAllString(line, "")); title != "" {
+			out = append(out, title)
+		}
+	}
+	return out
+}
+
+// Bodies lists the standing bodies that can have met.
+func (svc *Service) Bodies() []org.Body {
+	return slices.DeleteFunc(svc.device.SessionView().Roster.Org.SortedBodies(), func(b org.Body) bool { return b.Dissolved })
+}
+
+// SittingOnDay returns a sitting of which only the day is known, which begins at midnight and must not be after now. Its times are
+// working hours, so that the day is the same in nearby time zones.
+func SittingOnDay(midnight, now time.Time) meeting.SittingRecorded {
+	x := meeting.SittingRecorded{Started: midnight.Add(7 * time.Hour), Ended: midnight.Add(17 * time.Hour), IsTimeUnknown: true}
+	if x.Ended.After(now) {
+		x.Ended = now
+	}
+	if x.Ended.Sub(x.Started) < time.Hour {
+		x.Started = midnight
+	}
+	return x
+}
+
+// ProposedSitting returns what is recorded about the sitting with a 1-based number. For the next one, it proposes the present or the
+// first turn that was written today. For a first sitting that was planned for an earlier day, it proposes only that day.
+func (svc *Service) ProposedSitting(meetingID string, number int) meeting.SittingRecorded {
+	c := svc.currentContext(meetingID)
+	s := c.State
+	if number <= len(s.Sittings) {
+		return s.RecordOfSitting(number)
+	}
+
+	x := meeting.SittingRecorded{Sitting: number, Started: c.Now}
+	if chairs := svc.Chairs(meetingID); len(chairs) > 0 {
+		x.Chairs = []meeting.PersonID{chairs[0].ID}
+	}
+	if number == 1 && !s.Starts.IsZero() && org.DateOf(s.Starts) < org.DateOf(c.Now) {
+		x.Started = s.Starts
+		x.IsTimeUnknown = true
+		return x
+	}
+
+	for _, data := range s.Secretariat {
+		for _, n := range data.Notes {
+			isAfterLast := number == 1 || n.At.After(s.Sittings[number-2].Ended)
+			if isAfterLast && org.DateOf(n.At) == org.DateOf(c.Now) && n.At.Before(x.Started) {
+				x.Started = n.At
+			}
+		}
+	}
+
+	return x
 }

@@ -53,48 +53,50 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 		return form, false
 	}
 
-	status := svc.fetchedStatus(ref)
 	roll := mc.State.RollForManualTally(ref.Item, v)
-	p := v.Plan.Poll
-
-	form = ManualTallyView{
-		VoteRef:            ref,
-		PlanDigest:         v.Plan.Digest(),
-		Question:           v.Plan.Question,
-		Method:             p.Method,
-		Mode:               p.Mode,
-		Choices:            mc.buildChoices(p.Options),
-		Grades:             mc.buildChoices(p.Grades),
-		PresentCount:       roll.CountVotersPresent(),
-		MaxSelectedOptions: max(1, p.MaxChoices),
-		IsCorrection:       v.State == meeting.Announced,
-		Poll:               p,
-		Roll:               roll,
-		BodyDoubt:          mc.bodyDoubt(v.Plan),
-	}
-
+	form = mc.buildTallyView(ref, v, roll)
 	for _, who := range roll.Voters {
 		if !form.IsCorrection && !mc.State.IsPresent(who) && !slices.Contains(roll.Absent, who) {
 			form.LeftCount++
 		}
 	}
 
-	switch {
-	case form.IsCorrection:
-		form.CurrentTally = tallyFromResult(p, v.Result)
-	case v.State == meeting.Tallied && status.view.Result != nil:
-		form.CurrentTally = tallyFromResult(p, *status.view.Result)
-	}
-
-	if form.CurrentTally != nil {
-		// The form needs the Chairman's vote, which can break a tie. If the current result does not show that vote,
-		// look for it in the earlier results that were corrected, newest first.
-		for i := len(v.Corrections) - 1; i >= 0 && form.CurrentTally.Chairman < 0; i-- {
-			form.CurrentTally.Chairman = chairmanOption(p, v.Corrections[i].Result)
-		}
+	if status := svc.fetchedStatus(ref); v.State == meeting.Tallied && status.view.Result != nil {
+		form.CurrentTally = tallyFromResult(v.Plan.Poll, *status.view.Result)
 	}
 
 	return form, true
+}
+
+func (c meetingContext) buildTallyView(ref agenda.VoteRef, v meeting.Voting, roll poll.VoterRoll) ManualTallyView {
+	p := v.Plan.Poll
+	form := ManualTallyView{
+		VoteRef:            ref,
+		PlanDigest:         v.Plan.Digest(),
+		Question:           v.Plan.Question,
+		Method:             p.Method,
+		Mode:               p.Mode,
+		Choices:            c.buildChoices(p.Options),
+		Grades:             c.buildChoices(p.Grades),
+		PresentCount:       roll.CountVotersPresent(),
+		MaxSelectedOptions: max(1, p.MaxChoices),
+		IsCorrection:       v.State == meeting.Announced,
+		Poll:               p,
+		Roll:               roll,
+		BodyDoubt:          c.bodyDoubt(v.Plan),
+	}
+	if !form.IsCorrection {
+		return form
+	}
+
+	// The form needs the Chairman's vote, which can break a tie. If the current result does not show that vote, look for it in the
+	// earlier results that were corrected, newest first.
+	form.CurrentTally = tallyFromResult(p, v.Result)
+	for i := len(v.Corrections) - 1; i >= 0 && form.CurrentTally.Chairman < 0; i-- {
+		form.CurrentTally.Chairman = chairmanOption(p, v.Corrections[i].Result)
+	}
+
+	return form
 }
 
 // tallyFromResult converts a vote result back to a manual tally. If the Chairman's vote was recorded to break a tie,

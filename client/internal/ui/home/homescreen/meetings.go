@@ -90,6 +90,11 @@ func (v *meetingsPage) Draw() fyne.CanvasObject {
 
 	if desk := deskButton(v.Env, v.model.view); desk != nil {
 		earlier := widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonTinted, func() { v.Shell.Go(route.NewMeeting{IsCopy: true}) })
+		if v.model.view.CanCreate {
+			past := func() { v.Shell.Go(route.PastMeeting{}) }
+			h.Actions = append(h.Actions, widget.NewButton(i18n.T("past.heading"), widget.ButtonTinted, past))
+		}
+
 		h.Actions = append(h.Actions, earlier, desk)
 		if v.model.canTakeOver {
 			h.Menu = []widget.MenuItem{{Icon: icons.UserCheck, Label: i18n.T("takeover.title"), Run: func() { openTakeover(v.Env) }}}

@@ -34,7 +34,7 @@ type meetingEditor interface {
 	Menu() []widget.MenuItem
 }
 
-// stepProvider is a tab that knows the next step after the sitting. NextStep is also called while the tab is not shown.
+// stepProvider is a tab that knows the next step. After the sitting, NextStep is also called while the tab is not shown.
 type stepProvider interface{ NextStep() pane.Step }
 
 // refreshDesk makes the desk follow the user's role, and updates the tab that is shown.
@@ -125,6 +125,8 @@ func (v *Page) deskStep() pane.Step {
 	switch m := v.view; {
 	case m.Phase == meeting.Closed && m.CancellationReason == "":
 		return v.stepAfterClosing()
+	case m.Phase == meeting.Published && v.tab == TabProceedings && !m.IsPostponed():
+		return v.proceedingsStep("")
 	case m.Phase == meeting.Draft || m.Phase == meeting.Closed:
 		return v.desk.NextStep()
 	case m.IsPostponed():
@@ -133,7 +135,7 @@ func (v *Page) deskStep() pane.Step {
 		if vote := v.desk.NextStep(); vote.Run != nil && nextStep(m) != stepChair {
 			return vote
 		}
-		return v.proceedingsStep("desk.step_record", "")
+		return v.proceedingsStep("")
 	default:
 		step := v.desk.NextStep()
 		t, ok := v.desk.tabs[TabDocuments].(stepProvider)
@@ -145,7 +147,7 @@ func (v *Page) deskStep() pane.Step {
 		}
 
 		if step.Run == nil {
-			step = v.proceedingsStep("attendance.title", step.Missing)
+			step = v.proceedingsStep(step.Missing)
 		}
 
 		return step
@@ -171,21 +173,16 @@ func (v *Page) stepAfterClosing() (step pane.Step) {
 	return step
 }
 
-// proceedingsStep leads to the tab for the sitting, unless that is shown or the user has a step as a participant.
-func (v *Page) proceedingsStep(labelKey, missing string) pane.Step {
+// proceedingsStep leads to the tab for the sitting, or is that tab's own step, unless the user has a step as a participant.
+func (v *Page) proceedingsStep(missing string) pane.Step {
 	switch own := nextStep(v.view); {
 	case own == stepChair, own == stepCheckIn && !v.Shell.ShowsTables():
 		return pane.Step{}
-	case v.tab == TabProceedings && own == stepNone && !agenda.IsSittingInProgress(v.view.Phase) && v.view.CancellationReason == "":
-		if v.view.Phase == meeting.Adjourned {
-			return pane.Step{Missing: i18n.T("desk.awaits_next_sitting")}
-		}
-		return pane.Step{Missing: i18n.T("desk.awaits_opening")}
 	case v.tab == TabProceedings:
-		return pane.Step{}
+		return v.desk.tabs[TabProceedings].(stepProvider).NextStep()
 	}
 
-	return pane.Step{Label: i18n.T(labelKey), Missing: missing, Run: func() { v.ShowTab(TabProceedings) }}
+	return pane.Step{Label: i18n.T("desk.step_record"), Missing: missing, Run: func() { v.ShowTab(TabProceedings) }}
 }
 
 // deskActions returns what is missing and the button of a step. The button runs the step that is current when it is pressed.

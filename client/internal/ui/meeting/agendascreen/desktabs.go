@@ -7,7 +7,6 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/meeting/exportscreen"
 	"phonghop/client/internal/ui/official/officialscreen"
-	"phonghop/client/internal/ui/sitting/attendancescreen"
 	"phonghop/client/internal/ui/sitting/minutesscreen"
 )
 
@@ -25,7 +24,7 @@ func (v *Page) openDesk() {
 	editor := deskscreen.New(v.Env, id, show, func() bool { return v.Shell.TopView() == pane.View(v) })
 	d.meetingEditor = editor
 	d.tabs[TabAgenda], d.tabs[TabPeople], d.tabs[TabInvitation] = editor.Tabs()
-	d.tabs[TabProceedings] = minutesscreen.NewTab(v.Env, id, attendancescreen.NewCompactRollCall(v.Env, id))
+	d.tabs[TabProceedings] = minutesscreen.NewTab(v.Env, id)
 	showsDocuments := func() bool { return v.tab == TabDocuments }
 	d.tabs[TabDocuments] = officialscreen.NewTab(v.Env, id, func() { v.ShowTab(TabDocuments) }, showsDocuments)
 	d.tabs[TabDossier] = exportscreen.NewTab(v.Env, id, func() { v.ShowTab(TabDossier) })

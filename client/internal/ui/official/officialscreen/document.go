@@ -94,7 +94,7 @@ func (v *document) load() documentModel {
 	}
 
 	v.vacancies = v.Official.Vacancies(v.meetingID)
-	unsaved := minutesscreen.UnsavedConclusions(v.Env, v.meetingID)
+	unsaved := minutesscreen.UnsavedItems(v.Env, v.meetingID)
 	v.warnings = v.view.Warnings(v.Agenda.Meeting(v.meetingID).Items, unsaved, func(id string, item meeting.ItemID) bool {
 		return taskscreen.HasOutdatedTasks(v.Env, id, item)
 	})

@@ -197,21 +197,27 @@ func (v *document) afterSaving(f func()) {
 
 // beforeSubmitting is like afterSaving, but asks first if there are warnings.
 func (v *document) beforeSubmitting(f func()) {
-	if len(v.warnings) == 0 {
-		v.afterSaving(f)
-		return
+	v.Minutes.SaveTexts(v.meetingID)
+	submit := func() { v.afterSaving(f) }
+	warnings := func() (out []string) {
+		for _, w := range v.warnings {
+			out = append(out, i18n.T(w.Key, w.List))
+		}
+		return out
 	}
 
-	help := ""
-	for _, w := range v.warnings {
-		help = i18n.Join("\n\n", help, i18n.T(w.Key, w.List))
+	switch {
+	case len(v.warnings) == 0 && len(v.view.Problems) == 0:
+		submit()
+	case v.Shell.HasDesk():
+		v.Shell.Go(route.Review{Meeting: v.meetingID, Ref: v.ref, Warnings: warnings, OnSubmit: submit})
+	default:
+		v.Shell.Confirm(widget.Confirmation{
+			Title:    i18n.T("issuing.check_first"),
+			HelpText: i18n.Join("\n\n", warnings()...),
+			YesLabel: i18n.T("issuing.submit_anyway"),
+		}, submit)
 	}
-
-	v.Shell.Confirm(widget.Confirmation{
-		Title:    i18n.T("issuing.check_first"),
-		HelpText: help,
-		YesLabel: i18n.T("issuing.submit_anyway"),
-	}, func() { v.afterSaving(f) })
 }
 
 func (v *document) submit() {

@@ -281,7 +281,7 @@ func (t *tab) menu() (out []widget.MenuItem) {
 		out = append(out, doc.fileActions()...)
 	}
 	if t.editor != nil && !t.isSingle && doc.ref.Type != official.Invitation {
-		out = append(out, widget.MenuItem{Icon: icons.UserCheck, Label: i18n.T("correct.title"), Run: t.correct})
+		out = append(out, widget.MenuItem{Icon: icons.UserCheck, Label: i18n.T("attendance.title"), Run: t.correct})
 	}
 	if !t.hasList() && !t.isSingle {
 		out = append(out, t.listActions()...)
@@ -290,7 +290,7 @@ func (t *tab) menu() (out []widget.MenuItem) {
 	return out
 }
 
-// correct opens the corrections of attendance and speakers.
+// correct opens the recorded attendance.
 func (t *tab) correct() {
 	if editor := t.editor; editor != nil {
 		editor.closePassage()
@@ -329,7 +329,7 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(
 			widget.BannerNotice,
 			i18n.T("issuing.opening_quorum"),
-			i18n.T("correct.title"),
+			i18n.T("attendance.title"),
 			t.correct,
 		))
 	}

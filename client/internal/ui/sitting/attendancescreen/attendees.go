@@ -60,15 +60,7 @@ func (v *rollCallPage) updateTable() {
 	found := text.FilterByName(v.attendanceView.Rows, v.search.Text(), func(r rollcall.Attendee) string { return r.Name })
 	rows := make([]table.Row, len(found))
 
-	countByName := map[string]int{}
-	for _, r := range found {
-		countByName[r.Name]++
-	}
-
 	for i, r := range found {
-		if v.isCompact && countByName[r.Name] > 1 {
-			r.Name = i18n.Join(", ", r.Name, r.FullPosition())
-		}
 		in := rowInputs{
 			attendee:    r,
 			isConnected: v.connected[string(r.ID)],
@@ -81,13 +73,6 @@ func (v *rollCallPage) updateTable() {
 			v.builtRows[r.ID] = built
 		}
 		rows[i] = built.row
-	}
-
-	if v.isCompact {
-		v.table.SetColumns(table.Column{Title: i18n.T("desk.person_name"), Width: 120, Stretch: 1, Wraps: true},
-			table.Column{Title: i18n.T("attendance.title"), Width: 212})
-		v.table.SetRows(rows)
-		return
 	}
 
 	v.table.OnSelectionChanged = nil
@@ -128,14 +113,6 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 				v.askForReason(r)
 			}
 		}
-	}
-
-	if v.isCompact {
-		column = 1
-		if r.Presence == attendance.Absent && r.InvitationResponse.Reason != "" {
-			name.Text += "\n" + i18n.T("rsvp.because", display.Truncate(r.InvitationResponse.Reason, 40))
-		}
-		return table.Row{ID: string(r.ID), Cells: []table.Cell{name, presence}}
 	}
 
 	remark := remarkCell(r)

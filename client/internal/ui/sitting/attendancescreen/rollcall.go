@@ -58,7 +58,6 @@ type rollCallPage struct {
 	search         *input.TextField
 	table          *table.Table
 	attendanceView rollcall.AttendanceView
-	isCompact      bool // see NewCompactRollCall
 	builtRows      map[meeting.PersonID]*builtRow
 	// connected is the set of the people whose devices were connected at connectedAt.
 	connected   map[string]bool

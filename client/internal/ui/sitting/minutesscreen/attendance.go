@@ -81,7 +81,7 @@ func (v *attendancePage) Draw() fyne.CanvasObject {
 
 	rows := make([]table.Row, len(people))
 	for i, a := range v.model.attendees {
-		rows[i] = table.Row{ID: string(a.ID), Cells: []table.Cell{{Text: a.DistinctName(people)}, {Text: stayText(a)}}}
+		rows[i] = table.Row{ID: string(a.ID), Cells: []table.Cell{{Text: distinctName(a.PersonRow, people)}, {Text: stayText(a)}}}
 	}
 	v.table.SetColumns(
 		table.Column{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
@@ -255,7 +255,9 @@ func (f *attendanceForm) addSpan(span attendance.Span) {
 	f.spanRows.Add(form.NewFieldPair(fields.from.Field, fields.to.Field))
 }
 
-func (f *attendanceForm) isAbsent() bool { return presences[f.presence.Selected()] == attendance.Absent }
+func (f *attendanceForm) isAbsent() bool {
+	return presences[f.presence.Selected()] == attendance.Absent
+}
 
 func (f *attendanceForm) showFields() {
 	f.times.Hidden = f.isAbsent() || f.sitting.IsTimeUnknown

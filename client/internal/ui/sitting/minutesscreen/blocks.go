@@ -205,7 +205,7 @@ func (v *tab) buildTextProblem(note secretariat.NoteID, m textProblem) fyne.Canv
 
 func (v *tab) markSpeakerPresent(id secretariat.NoteID) {
 	turn, _ := v.page.Turn(id)
-	err := v.Minutes.MarkPresent(v.meetingID, turn.Sitting, turn.Speaker)
+	err := v.Minutes.MarkPresent(v.meetingID, turn.Sitting, minutes.Correction{}, turn.Speaker)
 	if device.ErrorCode(err) == string(meeting.NeedsReason) {
 		v.Shell.Go(route.RecordedAttendance{Meeting: v.meetingID, Sitting: turn.Sitting, Person: turn.Speaker})
 		return
@@ -241,8 +241,8 @@ func newVoteModel(e minutes.Entry) voteModel {
 		m.state = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount)
 		m.kind = widget.ChipAccent
 	case vote.State == meeting.Announced:
-		m.state = i18n.Join(" ", i18n.T("vote.head."+string(vote.Result.Verdict)), vote.Fraction)
-		m.kind = map[poll.Verdict]widget.ChipKind{poll.Passed: widget.ChipPositive, poll.Failed: widget.ChipNegative}[vote.Result.Verdict]
+		m.state = vote.Headline.Render(i18n.T)
+		m.kind = map[poll.Verdict]widget.ChipKind{poll.Passed: widget.ChipPositive, poll.Failed: widget.ChipNegative}[vote.Verdict]
 	}
 
 	return m

@@ -242,18 +242,22 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 
 func (v *conclusionPage) openEditor() {
 	w := &conclusionEditor{conclusionForm: newConclusionForm(v.Env, v.meetingID, v.item, v.Shell.Pop)}
-	w.Field.OnChanged = func(string) { shell.State[editorEdits](v.Shell).count++ }
 	v.Shell.Push(w)
 	v.Shell.Window.Canvas().Focus(w.Field.Focusable())
 }
 
-// UnsavedConclusions returns the items whose conclusion has a different text in a draft on this device, and can still be saved.
-func UnsavedConclusions(env shell.Env, meetingID string) (out []agenda.ItemRow) {
+// UnsavedItems returns the items that have a text on this device which the meeting lacks: one that was refused, or a draft of the
+// conclusion that can still be saved.
+func UnsavedItems(env shell.Env, meetingID string) (out []agenda.ItemRow) {
+	refused := env.Minutes.RefusedItems(meetingID)
 	for _, item := range env.Minutes.Items(meetingID) {
-		if text := pane.DraftText(env.Drafts, conclusionDraftKey(meetingID, item.ID)); text != "" {
-			if v := env.Conclusions.Conclusion(meetingID, item.ID); v.CanWrite && text != v.Item.Conclusion.Text {
-				out = append(out, v.Item)
-			}
+		isUnsaved := slices.Contains(refused, item.ID)
+		if text := pane.DraftText(env.Drafts, conclusionDraftKey(meetingID, item.ID)); text != "" && !isUnsaved {
+			v := env.Conclusions.Conclusion(meetingID, item.ID)
+			isUnsaved = v.CanWrite && text != v.Item.Conclusion.Text
+		}
+		if isUnsaved {
+			out = append(out, agenda.ItemRow{ID: item.ID, Number: item.Number})
 		}
 	}
 	return out

@@ -32,7 +32,6 @@ type conclusionForm struct {
 	conflictBanner  *pane.Component
 	insertableTexts *pane.Component
 	onSaved         func()
-	editsSeen       int // editorEdits.count when the form read its draft
 }
 
 // conclusionFieldLineCount is the height of the conclusion field in lines. Tiny screens use fewer.
@@ -42,9 +41,6 @@ const conclusionFieldLineCount = 9
 // conclusion.
 const maxInsertableNotes = 12
 
-// editorEdits counts the edits in a window's conclusion editors, whose drafts the proceedings tab shares.
-type editorEdits struct{ count int }
-
 // newConclusionForm starts with the draft on the device, or else with the current text.
 func newConclusionForm(env shell.Env, meetingID string, item meeting.ItemID, onSaved func()) *conclusionForm {
 	v := &conclusionForm{
@@ -52,7 +48,6 @@ func newConclusionForm(env shell.Env, meetingID string, item meeting.ItemID, onS
 		meetingID:       meetingID,
 		item:            item,
 		onSaved:         onSaved,
-		editsSeen:       shell.State[editorEdits](env.Shell).count,
 		scroll:          pane.NewScroll(),
 		conclusionView:  env.Conclusions.Conclusion(meetingID, item),
 		conflictBanner:  pane.NewComponent(),

@@ -45,7 +45,9 @@ func (v *tab) turns() (out []minutes.Turn) {
 	return out
 }
 
-func (v *tab) turnAtCursor() (minutes.Turn, bool) { return v.page.Turn(secretariat.NoteID(v.editor.Cursor().Block)) }
+func (v *tab) turnAtCursor() (minutes.Turn, bool) {
+	return v.page.Turn(secretariat.NoteID(v.editor.Cursor().Block))
+}
 
 // indexOf returns the index of a turn in the page's entries, or -1.
 func (v *tab) indexOf(id secretariat.NoteID) int {

@@ -215,7 +215,9 @@ func newConsentField(env shell.Env, meetingID string) consentField {
 	return f
 }
 
-func (f consentField) object() fyne.CanvasObject { return f.options.Object(i18n.T("proceedings.consent")) }
+func (f consentField) object() fyne.CanvasObject {
+	return f.options.Object(i18n.T("proceedings.consent"))
+}
 
 // chair returns "" if nobody is selected.
 func (f consentField) chair() meeting.PersonID {

@@ -3,6 +3,7 @@
 package minutesscreen
 
 import (
+	"cmp"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -17,6 +18,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/secretariat"
 )
 
 var _ = shell.Handle(func(env shell.Env, r route.Review) {
@@ -142,8 +145,12 @@ func (v *reviewPage) buildProblem(group []minutes.Problem) *widget.Panel {
 func (v *reviewPage) remedies(group []minutes.Problem) (out []fyne.CanvasObject) {
 	p := group[0]
 	meetingID := v.route.Meeting
-	add := func(key string, run func()) { out = append(out, widget.NewButton(i18n.T(key), widget.ButtonTinted, run)) }
-	record := func(key string, state meeting.ItemState) { add(key, func() { recordItem(v.Env, meetingID, p.Item, state) }) }
+	add := func(key string, run func()) {
+		out = append(out, widget.NewButton(i18n.T(key), widget.ButtonTinted, run))
+	}
+	record := func(key string, state meeting.ItemState) {
+		add(key, func() { recordItem(v.Env, meetingID, p.Item, state) })
+	}
 	show := func(key, block string) {
 		add(key, func() { showInProceedings(v.Env, placeRequest{meetingID: meetingID, item: p.Item, block: block}) })
 	}

@@ -122,6 +122,11 @@ func (v *tab) openAttendance() {
 }
 
 func (v *tab) buildSpeakerList(m speakerListModel) fyne.CanvasObject {
+	var all []device.PersonRow
+	for _, p := range v.page.People {
+		all = append(all, p.PersonRow)
+	}
+
 	list := widget.Column(0)
 	for _, p := range m.people {
 		var hand fyne.CanvasObject
@@ -129,7 +134,7 @@ func (v *tab) buildSpeakerList(m speakerListModel) fyne.CanvasObject {
 			hand = widget.NewChip(i18n.FormatNumber(p.QueuePosition), widget.ChipWaiting).WithIcon(icons.Hand)
 		}
 
-		row := widget.NewTextButton(v.distinctName(p.PersonRow), widget.StyleBody, func() { v.chooseSpeaker(p.ID) }).AsRow(false, hand)
+		row := widget.NewTextButton(distinctName(p.PersonRow, all), widget.StyleBody, func() { v.chooseSpeaker(p.ID) }).AsRow(false, hand)
 		row.SetEnabled(m.canWrite)
 		list.Add(row)
 	}
@@ -140,9 +145,9 @@ func (v *tab) buildSpeakerList(m speakerListModel) fyne.CanvasObject {
 	return list
 }
 
-// distinctName adds the position to a name that two participants have.
-func (v *tab) distinctName(p device.PersonRow) string {
-	if slices.ContainsFunc(v.page.People, func(other minutes.Person) bool { return other.Name == p.Name && other.ID != p.ID }) {
+// distinctName adds the position to a name that two people have.
+func distinctName(p device.PersonRow, all []device.PersonRow) string {
+	if slices.ContainsFunc(all, func(other device.PersonRow) bool { return other.Name == p.Name && other.ID != p.ID }) {
 		return i18n.Join(", ", p.Name, p.FullPosition())
 	}
 	return p.Name

@@ -206,11 +206,12 @@ func openSittingForm(env shell.Env, meetingID string, number int, isEnding bool)
 	objects := append(day.objects(), chairs.rows, widget.NewWrappingRow(0, handover))
 
 	closes := form.NewOptionGroup(false, []string{i18n.T("proceedings.closes"), i18n.T("proceedings.continues")}, 0)
+	if !isEnding && needsEnd { // it was adjourned
+		closes.Tap(1)
+	}
+
 	mayClose := number >= len(s.Sittings) && s.Phase != meeting.Closed
 	if mayClose {
-		if !isEnding && needsEnd {
-			closes = form.NewOptionGroup(false, []string{i18n.T("proceedings.closes"), i18n.T("proceedings.continues")}, 1)
-		}
 		objects = append(objects, closes.Object(i18n.T("proceedings.after_end")))
 	}
 

@@ -32,6 +32,9 @@ const (
 	marginWidth        = 56
 )
 
+// proceedingsTab is the name of the tab in a route.
+const proceedingsTab = "proceedings"
+
 // tab is the page on which a secretary writes what was said, one agenda item at a time.
 type tab struct {
 	shell.Env
@@ -64,7 +67,7 @@ type placeRequest struct {
 // showInProceedings opens the proceedings of a meeting with the cursor in a block.
 func showInProceedings(env shell.Env, r placeRequest) {
 	*shell.State[placeRequest](env.Shell) = r
-	env.Shell.Go(route.Meeting{ID: r.meetingID, Tab: "proceedings"})
+	env.Shell.Go(route.Meeting{ID: r.meetingID, Tab: proceedingsTab})
 }
 
 // NewTab returns the secretary's tab for the proceedings of a meeting. It also has the methods NextStep, Reminder and Close.
@@ -341,7 +344,7 @@ func (v *tab) openReview() {
 	if v.page.Item.IsRestricted {
 		ref.Item = v.page.Item.ID
 	}
-	OpenReview(v.Env, Review{Meeting: v.meetingID, Ref: ref})
+	v.Shell.Go(route.Review{Meeting: v.meetingID, Ref: ref})
 }
 
 // NextStep records the next thing that happens in the room, whether or not the chair taps it: the opening, an item, or the closing.
@@ -363,7 +366,7 @@ func (v *tab) NextStep() pane.Step {
 	}
 
 	return pane.Step{Label: i18n.T("agenda.item", item.Number), Run: func() {
-		v.Shell.ShowCommandResult(v.Device.Submit(v.meetingID, meeting.RecordItem{Item: item.ID, State: meeting.Running}))
+		recordItem(v.Env, v.meetingID, item.ID, meeting.Running)
 		v.selectItem(item.ID)
 	}}
 }

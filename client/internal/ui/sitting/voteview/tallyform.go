@@ -16,15 +16,17 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 )
 
-// tallyHost is what the form needs from the screen that opens it.
-type tallyHost struct {
-	Stack    *pane.Stack
-	IsPanel  bool // see pane.Page
-	Commands device.Submitter
+// TallyHost is what the form needs from the screen that opens it.
+type TallyHost struct {
+	Stack   *pane.Stack
+	IsPanel bool // see pane.Page
+	// Submit sends the counts. reason is empty unless they are a correction.
+	Submit func(tally poll.ManualTally, reason string) error
+	// Extra is shown below the fields. It may be nil.
+	Extra fyne.CanvasObject
 	// Drafts keeps the unsent counts under DraftKey.
 	Drafts   pane.DraftStore
 	DraftKey string
@@ -34,7 +36,7 @@ type tallyHost struct {
 
 // form checks the counts against the attendance before sending them.
 type form struct {
-	host                  tallyHost
+	host                  TallyHost
 	view                  votes.ManualTallyView
 	countFields           []*input.TextField
 	grades                []gradeCountFields // replaces counts for the method Grade
@@ -58,8 +60,8 @@ type chairmanVote struct {
 	option   int // -1 if not given
 }
 
-// openTallyForm pushes the form on the host's stack. It must be called on the main goroutine.
-func openTallyForm(host tallyHost, view votes.ManualTallyView) {
+// OpenTallyForm pushes the form on the host's stack. It must be called on the main goroutine.
+func OpenTallyForm(host TallyHost, view votes.ManualTallyView) {
 	f := &form{
 		host:                  host,
 		view:                  view,
@@ -113,6 +115,9 @@ func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 	objects = append(objects, f.chairmanVoteComponent.Object())
 	if f.reasonField != nil {
 		objects = append(objects, f.reasonField)
+	}
+	if host.Extra != nil {
+		objects = append(objects, host.Extra)
 	}
 
 	buttons := widget.DialogButtons(widget.NewCancelButton(func() {
@@ -433,24 +438,7 @@ func (f *form) save() {
 		return
 	}
 
-	var err error
-	if f.view.IsCorrection {
-		err = f.host.Commands.Submit(f.view.Meeting, meeting.CorrectManualTally{
-			Item:   f.view.Item,
-			Vote:   f.view.Vote,
-			Tally:  figures,
-			Reason: reason,
-		})
-	} else {
-		err = f.host.Commands.Submit(f.view.Meeting, meeting.EnterManualTally{
-			Item:       f.view.Item,
-			Vote:       f.view.Vote,
-			Tally:      figures,
-			PlanDigest: f.view.PlanDigest,
-		})
-	}
-
-	if err != nil {
+	if err := f.host.Submit(figures, reason); err != nil {
 		f.errorBanner.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
 			return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
 		})

@@ -109,10 +109,22 @@ func (c *ChairPanel) OpenTallyForm(vote agenda.VoteRef) {
 		return
 	}
 
-	openTallyForm(tallyHost{
+	submit := func(tally poll.ManualTally, reason string) error {
+		if view.IsCorrection {
+			return c.commands.Submit(vote.Meeting, meeting.CorrectManualTally{Item: vote.Item, Vote: vote.Vote, Tally: tally, Reason: reason})
+		}
+		return c.commands.Submit(vote.Meeting, meeting.EnterManualTally{
+			Item:       vote.Item,
+			Vote:       vote.Vote,
+			Tally:      tally,
+			PlanDigest: view.PlanDigest,
+		})
+	}
+
+	OpenTallyForm(TallyHost{
 		Stack:    c.stack,
 		IsPanel:  c.isAtDesk,
-		Commands: c.commands,
+		Submit:   submit,
 		Drafts:   c.draftStore,
 		DraftKey: "figures/" + voteStorageKey(vote) + view.PlanDigest,
 		OnSaved:  func() { c.showCommandResult(nil) },

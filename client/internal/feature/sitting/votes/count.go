@@ -1,0 +1,94 @@
+package votes
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/google/uuid"
+
+	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
+)
+
+// Count is a vote that was counted by hand and announced in the room, as a secretary records it (SPEC [C55]).
+type Count struct {
+	// VoteRef has no Vote if nobody has prepared one. It then is a show of hands on Question.
+	agenda.VoteRef
+	Question string
+	// Date needs no Vote. Its sitting must exist.
+	Date    meeting.VoteDated
+	Entered meeting.Entered
+}
+
+// RecordedTally returns the form for the figures of a count.
+func (svc *Service) RecordedTally(count Count) (ManualTallyView, error) {
+	c := svc.currentContext(count.Meeting)
+	v, err := c.voteOfCount(count)
+	if err != nil {
+		return ManualTallyView{}, err
+	}
+
+	view := c.buildTallyView(count.VoteRef, v, c.State.RollForCount(count.Item, v, count.Date))
+	if view.PresentCount == 0 {
+		return view, device.NewError("nobody_present")
+	}
+	return view, nil
+}
+
+// voteOfCount returns the prepared vote, or else a new one. In a meeting without members, that is decided by those who are present.
+func (c meetingContext) voteOfCount(count Count) (meeting.Voting, error) {
+	if count.Vote != "" {
+		v, exists := c.findVote(count.VoteRef)
+		if !exists {
+			return v, device.NewError(meeting.NotFound)
+		}
+		return v, nil
+	}
+
+	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	if !slices.ContainsFunc(c.Participants(), func(p meeting.Participant) bool { return p.Member }) {
+		plan, _ = meeting.VoteTemplate(meeting.TemplateMajorityOfPresent)
+		plan.Electors = meeting.NamedElectors
+		attended := c.State.AttendanceAt(count.Date.Sitting)
+		plan.Named = slices.DeleteFunc(slices.Sorted(maps.Keys(attended)), func(who meeting.PersonID) bool {
+			return !attended[who].Attended || !c.State.MayBeNamedAsSpeaker(who, count.Item)
+		})
+	}
+
+	plan.Question = count.Question
+	plan.Kind = meeting.Approval
+	plan.Manual = true
+	return meeting.Voting{Plan: plan, State: meeting.Prepared}, nil
+}
+
+// RecordCount sends the figures of a count whose form was view. reason and consentOf are for a correction.
+func (svc *Service) RecordCount(count Count, view ManualTallyView, tally poll.ManualTally, reason string, consentOf meeting.PersonID) error {
+	c := meeting.RecordCount{
+		Entered:    count.Entered,
+		Item:       count.Item,
+		VoteDated:  count.Date,
+		Tally:      tally,
+		PlanDigest: view.PlanDigest,
+		Reason:     reason,
+		ConsentOf:  consentOf,
+	}
+	c.Vote = count.Vote
+	if count.Vote != "" {
+		return svc.device.Submit(count.Meeting, c)
+	}
+
+	v, _ := svc.currentContext(count.Meeting).voteOfCount(count)
+	c.Vote = meeting.VoteID(uuid.NewString())
+	c.PlanDigest = "" // the server tidies the question
+	if err := svc.device.Submit(count.Meeting, meeting.PrepareVote{Item: count.Item, Vote: c.Vote, Plan: v.Plan}); err != nil {
+		return err
+	}
+
+	err := svc.device.Submit(count.Meeting, c)
+	if err != nil {
+		_ = svc.device.Submit(count.Meeting, meeting.RemoveVote{Item: count.Item, Vote: c.Vote}) // otherwise the review lists it
+	}
+	return err
+}
