@@ -78,6 +78,7 @@ const (
 	EventMeetingRescheduled WebhookEventType = "meeting.rescheduled" // the planned start or end changed
 	EventMeetingClosed      WebhookEventType = "meeting.closed"
 	EventMeetingCancelled   WebhookEventType = "meeting.cancelled"
+	EventMeetingReopened    WebhookEventType = "meeting.reopened"  // a closing or a cancellation was taken back
 	EventDocumentReplaced   WebhookEventType = "document.replaced" // an agenda item's document has a new version
 	EventDocumentIssued     WebhookEventType = "document.issued"
 	EventWebhookTest        WebhookEventType = "webhook.test" // sent only when an administrator asks for it
@@ -86,7 +87,7 @@ const (
 // WebhookEventTypes returns the types that a webhook can subscribe to, in display order.
 func WebhookEventTypes() []WebhookEventType {
 	return []WebhookEventType{EventMeetingPublished, EventMeetingRescheduled, EventMeetingClosed, EventMeetingCancelled,
-		EventDocumentReplaced, EventDocumentIssued}
+		EventMeetingReopened, EventDocumentReplaced, EventDocumentIssued}
 }
 
 type (

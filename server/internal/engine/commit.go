@@ -454,7 +454,8 @@ func (a *MeetingActor) deliverBatchToSubscribers(b pendingBatch) {
 func changesAudience(b meeting.Body) bool {
 	switch b.(type) {
 	case meeting.ParticipantSet, meeting.ParticipantRemoved, meeting.AudienceSet, meeting.ItemStateSet,
-		meeting.ItemRemoved, meeting.SittingEnded, meeting.MeetingClosed, meeting.ItemChanged, meeting.DocumentRemoved:
+		meeting.ItemRemoved, meeting.SittingEnded, meeting.MeetingClosed, meeting.ItemChanged, meeting.DocumentRemoved,
+		meeting.MeetingReopened, meeting.GuestReadmitted:
 		return true
 	}
 	return false

@@ -14,7 +14,7 @@ import (
 // contentDigests makes a meeting's list entry, and so its ChangedAt, change with the content that other systems can read
 // (SPEC [I5]). The digests must not depend on the events that affectsSummary ignores.
 type contentDigests struct {
-	// Milestones covers the changes of the date, and the versions of documents.
+	// Milestones covers the changes of the date, the reopenings, and the versions of documents.
 	Milestones string `json:"milestones"`
 	// Details covers the participants, the agenda, the titles of documents and the decisions.
 	Details string `json:"details"`
@@ -28,6 +28,10 @@ func contentDigestsOf(s meeting.State) contentDigests {
 
 	milestones, details := sha256.New(), sha256.New()
 	writeValues(milestones, s.Starts.UnixMilli(), s.Ends.UnixMilli(), s.Rescheduled.At.UnixMilli())
+	if s.WasReopened() {
+		writeValues(milestones, s.Reopened.At.UnixMilli())
+	}
+
 	for _, id := range slices.Sorted(maps.Keys(s.People)) {
 		p := s.People[id]
 		writeValues(details, id, p.Name, p.Position, p.Unit, p.Order, p.Member, p.WholeMeetingGuest)

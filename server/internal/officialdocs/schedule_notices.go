@@ -19,8 +19,8 @@ import (
 // scheduleNoticeKeyPrefix, followed by a meeting ID, is the storage key of the ID of the meeting's last handled change.
 const scheduleNoticeKeyPrefix kvstore.Prefix[string] = "schedule-notice/"
 
-// announceScheduleChanges e-mails the invitees of cancelled and rescheduled meetings (SPEC H34). It derives the e-mails from the
-// meetings' committed state, so neither a lost request nor a crash can skip them. It returns false if it must be retried.
+// announceScheduleChanges e-mails the invitees of cancelled, restored and rescheduled meetings (SPEC H34). It derives the e-mails from
+// the meetings' committed state, so neither a lost request nor a crash can skip them. It returns false if it must be retried.
 func (s *Service) announceScheduleChanges(ctx context.Context) (ok bool) {
 	s.schedulesMu.Lock()
 	defer s.schedulesMu.Unlock()
@@ -44,12 +44,15 @@ func (s *Service) announceScheduleChanges(ctx context.Context) (ok bool) {
 	return ok
 }
 
-// scheduleChangeID identifies the meeting's cancellation or latest rescheduling. It is "" if there is none. A change
-// without a reason does not count, because it may come from a form that saves while the user types.
+// scheduleChangeID identifies the meeting's cancellation, its restoration or its latest rescheduling. It is "" if there is none. A
+// change without a reason does not count, because it may come from a form that saves while the user types.
 func scheduleChangeID(meetingID string, s meeting.State) string {
 	at := s.Cancelled.At
-	if s.AwaitsSitting() && s.Rescheduled.Reason != "" {
+	switch {
+	case s.AwaitsSitting() && s.Rescheduled.Reason != "" && !s.Rescheduled.At.Before(s.Reopened.At):
 		at = s.Rescheduled.At
+	case s.Phase == meeting.Published:
+		at = s.Reopened.At
 	}
 	if at.IsZero() {
 		return ""

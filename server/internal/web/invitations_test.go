@@ -437,6 +437,34 @@ func TestServerAnnouncesScheduleChangesByItself(t *testing.T) { // [C38] [C39] [
 	}
 }
 
+func TestRestoredMeetingGetsNewCalendarEntry(t *testing.T) { // [C58] [H34]
+	r := servertest.New(t)
+	d := setUpInvitations(t, r)
+	d.runCommand(testMeetingID, meeting.Publish{})
+	sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1"})
+	d.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão"})
+	sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s2"})
+	r.SMTPServer.Set(func(s *smtptest.Server) { s.RefusesConnections = true })
+	d.runCommand(testMeetingID, meeting.Reopen{})
+
+	for deadline := time.Now().Add(emailWaitTimeout); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
+		pending, _ := r.Services().Mail.ListPending(t.Context())
+		if len(pending) != 1 || !strings.HasPrefix(pending[0].Emails[0].Subject, "Giấy mời") {
+			continue
+		}
+
+		for _, email := range pending[0].Emails {
+			hasNewUID := strings.Contains(string(email.Calendar), "UID:"+testMeetingID+".1@")
+			if !hasNewUID || !strings.Contains(email.Text, "thay thông báo hủy") {
+				t.Errorf("%s\n%s", email.Text, email.Calendar)
+			}
+		}
+		return
+	}
+
+	t.Fatal("the invitees were not told")
+}
+
 func TestSendingAWaitingInvitationAgainOnlyRetriesIt(t *testing.T) { // [H34]
 	r := servertest.New(t)
 	d := setUpInvitations(t, r)

@@ -74,6 +74,12 @@ const (
 var submissionSteps = []string{"p-vp EXAMPLE submission.request", "p-binh EXAMPLE submission.submit"}
 
 // submitMinutesSteps close the meeting and submit the first document as its minutes.
+var reopenWithGuestSteps = []string{
+	`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-binh","roles":["guest"]}}}`,
+	`p-an {"kind":"meeting.close"}`,
+	`p-vp {"kind":"meeting.reopen"}`,
+}
+
 var submitMinutesSteps = []string{`p-an {"kind":"meeting.close"}`, "p-vp SUBMIT"}
 
 // consultationSteps take a consultation from its creation to its result.
@@ -96,6 +102,8 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"meeting.create":            {personOffice, "nothing", nil},
 	"meeting.take_over":         {"p-dung", "documents", nil},
 	"meeting.discard":           {personOffice, "documents", nil},
+	"meeting.reopen":            {personOffice, "open", []string{`p-an {"kind":"meeting.close"}`}},
+	"guest.readmit":             {personOffice, "open", reopenWithGuestSteps},
 	"meeting.cancel":            {personOffice, "published", nil},
 	"meeting.reschedule":        {personOffice, "published", nil},
 	"meeting.describe":          {personOffice, "documents", nil},

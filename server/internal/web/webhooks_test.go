@@ -184,3 +184,14 @@ func TestWebhookIDsAcrossARestore(t *testing.T) { // [E17]
 	secretary.runCommand(testMeetingID, meeting.Cancel{Reason: "Hoãn"})
 	w.next(protocol.EventMeetingCancelled)
 }
+
+func TestWebhookReportsReopening(t *testing.T) { // [C58] [I11]
+	r := servertest.New(t)
+	w := newWebhookReceiver(t, newSignedInDevice(t, r, servertest.Secretary))
+	secretary, _, _ := prepareMeeting(t, r)
+	w.next(protocol.EventMeetingPublished)
+	secretary.runCommand(testMeetingID, meeting.Cancel{Reason: "Hoãn"})
+	w.next(protocol.EventMeetingCancelled)
+	secretary.runCommand(testMeetingID, meeting.Reopen{})
+	w.next(protocol.EventMeetingReopened)
+}

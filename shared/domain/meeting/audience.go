@@ -36,7 +36,7 @@ func (s State) IsProjector(who PersonID) bool {
 //
 // A restricted item is visible only to the people named for it. Any other item is visible to every participant, except
 // that guests see only the items they are invited to, from publication until the item ends, and nothing between
-// sittings. A room projector that is not a participant shows unrestricted items, and only during a sitting.
+// sittings or while IsGuestExcluded. A room projector that is not a participant shows unrestricted items, and only during a sitting.
 func (s State) MaySeeItem(who PersonID, id ItemID) bool {
 	item, ok := s.Items[id]
 	if !ok || !s.MaySeeMeeting(who) {
@@ -48,7 +48,7 @@ func (s State) MaySeeItem(who PersonID, id ItemID) bool {
 
 	named := slices.Contains(item.Audience, who)
 	if s.People[who].HasRole(Guest) {
-		return named && s.guestsMayEnter() && !item.State.hasEnded()
+		return named && s.guestsMayEnter() && !item.State.hasEnded() && !s.IsGuestExcluded(who)
 	}
 
 	return named || !item.Restricted

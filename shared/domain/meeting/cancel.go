@@ -7,7 +7,7 @@ import (
 )
 
 // Cancel calls off a published meeting that has had no sitting. It also cancels the votes that have no announced
-// result, and closes the meeting. It cannot be undone. Only the meeting's secretaries may send it.
+// result, and closes the meeting. Reopen takes it back. Only the meeting's secretaries may send it.
 type Cancel struct {
 	Reason string `json:"reason"` // one line; all participants can read it
 }

@@ -42,7 +42,7 @@ func TestCancelEndsEverythingThatIsPending(t *testing.T) { // [C38]
 
 	for _, c := range sampleCommands() {
 		switch c.(type) {
-		case meeting.Create, meeting.TakeOver:
+		case meeting.Create, meeting.TakeOver, meeting.Reopen:
 		case meeting.SetDocumentHandling: // documents can be protected in every phase
 		case meeting.Cancel:
 			if events := w.mustDo(t, secretary, c); len(events) > 0 {

@@ -34,6 +34,10 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 		return nil, err
 	}
 
+	if err := d.checkOfficialDocumentsStand(); err != nil {
+		return nil, err
+	}
+
 	d.disableSharedDrawingIfItemEnds()
 	d.removeReadAheadLimit()
 	d.resetProjectorView()

@@ -329,6 +329,8 @@ func (c ApproveOfficial) decide(o officialDecision) error {
 		return nil
 	case o.version.State != official.Submitted:
 		return o.badState()
+	case o.state.awaitsClosingAgain(o.ref):
+		return newRefusal(BadState, string(o.state.Phase))
 	case c.TextDigest != o.version.TextDigest:
 		return newRefusal(ChangedSinceRead, "text")
 	}

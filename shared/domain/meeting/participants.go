@@ -370,6 +370,7 @@ func (s State) withoutParticipant(who PersonID) State {
 	s.People = maps.Clone(s.People)
 	delete(s.People, who)
 	s = s.withoutActingSecretary(who)
+	s = s.withoutExcludedGuest(who)
 	s = s.withoutRSVP(who).withoutUnitAttendee(who)
 	s.Seating = s.Seating.Assign(who, 0)
 

@@ -28,6 +28,8 @@ func sampleCommands() []meeting.Command {
 		meeting.TakeOver{By: meeting.Participant{Name: "Thư ký"}},
 		meeting.Discard{Reason: "Lập trùng"},
 		meeting.Cancel{Reason: "Bão"},
+		meeting.Reopen{},
+		meeting.ReadmitGuest{Person: invitedPerson},
 		meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 7), Reason: "Bão"},
 		meeting.Describe{Description: meeting.Description{Title: "Phiên họp bất thường"}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "late", Name: "Đến sau"}},
@@ -279,6 +281,8 @@ func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (
 		return "", "[C33]"
 	case phase == "closed" && c.Kind() == meeting.SetDocumentHandling{}.Kind():
 		return "", "[A20]"
+	case phase == "closed" && c.Kind() == meeting.Reopen{}.Kind():
+		return "", "[C58]"
 	case phase == "closed" && strings.HasPrefix(c.Kind(), "official."):
 		return "", "[O3]"
 	case phase == "closed":

@@ -329,6 +329,7 @@ func (s State) applyPhaseEvent(e Event) State {
 		s = s.withItemsEndedAutomatically(e.At)
 		s = s.archiveAttendance()
 		s.Phase = Closed
+		s.ClosedAt = e.At
 		s.ResumesAt = time.Time{}
 		s = s.withLastSitting(func(x *Sitting) {
 			if x.Ended.IsZero() {

@@ -130,6 +130,10 @@ type State struct {
 	Discarded DraftDeletionRecord `json:"discarded,omitzero"`
 	// Cancelled is set if the meeting was called off after publication.
 	Cancelled CancellationRecord `json:"cancelled,omitzero"`
+	// ClosedAt is when the meeting was closed or cancelled. It is zero in any other phase.
+	ClosedAt time.Time `json:"closed_at,omitzero"`
+	// Reopened is set if a closing or a cancellation was taken back.
+	Reopened ReopeningRecord `json:"reopened,omitzero"`
 	// TakenOver records the latest takeover by an administrator, so that the other secretaries can be informed.
 	TakenOver AdminTakeoverRecord `json:"taken_over,omitzero"`
 	// IsUnitDraft is true from the creation by a unit's administrator until a room secretary takes the meeting over.

@@ -81,6 +81,7 @@ var editorPeople = memo.New("editor's people", func(c peopleInput) (out MeetingE
 		out.People = append(out.People, ParticipantRow{
 			Participant:        p,
 			InRoster:           known,
+			IsExcluded:         c.State.IsGuestExcluded(p.Person) && c.State.Phase != meeting.Closed,
 			MustAttendInPerson: p.ExpectsRSVP() && !c.State.MayBeRepresented(p.Person, c.View.Roster),
 		})
 		out.countParticipant(p)

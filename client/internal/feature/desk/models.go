@@ -24,6 +24,8 @@ type ParticipantRow struct {
 	meeting.Participant
 	// InRoster is false if the person was removed from the room's roster.
 	InRoster bool
+	// IsExcluded means that a guest sees no item since the meeting was reopened.
+	IsExcluded bool
 	// MustAttendInPerson means that the person may not send a stand-in.
 	MustAttendInPerson bool
 }

@@ -95,7 +95,9 @@ func (s *Service) isOwnFile(ctx context.Context, p roster.Person, hash string, u
 		if _, manages, err := s.config.Registry.FileUsage().ManagesFileUse(ctx, p, use); err != nil || !manages {
 			return false, err
 		}
-		if m, err := s.config.Registry.Meetings().UnfilteredState(ctx, use.Stream.Meeting); err != nil || m.Phase == meeting.Closed {
+
+		m, err := s.config.Registry.Meetings().UnfilteredState(ctx, use.Stream.Meeting)
+		if err != nil || m.Phase == meeting.Closed || m.WasReopened() {
 			return false, err
 		}
 	}

@@ -25,7 +25,7 @@ func (inv Invitation) BuildCalendarFile(from mail.Address) ([]byte, error) {
 // organizerWithoutMail is the address of a room without a mail server. RFC 5546 requires an organizer for all methods.
 const organizerWithoutMail = "noreply@phonghop.invalid"
 
-// buildCalendarFor returns the iCalendar entry for one person. All versions of a meeting's invitation have one UID, so
+// buildCalendarFor returns the iCalendar entry for one person. Updates keep the UID (see calendarEntryFor), so
 // a calendar replaces the old entry with the new one. Times are in UTC, and each calendar program converts them to its
 // user's time zone.
 func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision, withdrawn bool) ([]byte, error) {
@@ -41,7 +41,7 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	calendar.SetProductId("-//phonghop//phonghop//VI")
 	calendar.SetCalscale("GREGORIAN")
 	calendar.SetMethod(ics.Method(calendarMethodFor(to, withdrawn)))
-	event := calendar.AddEvent(inv.Meeting + "@phonghop")
+	event := calendar.AddEvent(calendarUID(inv.Meeting, inv.calendarEntryFor(lastSent)))
 	event.SetDtStampTime(inv.At)
 	event.SetSequence(inv.Revision.Sequence)
 	event.SetStartAt(revision.Starts)
@@ -78,6 +78,22 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	}
 
 	return b.Bytes(), nil
+}
+
+// calendarEntryFor returns Revision.CalendarEntry for somebody who holds a revision. A restored meeting gets a new entry only if theirs
+// was cancelled: Thunderbird ignores the SEQUENCE of a CANCEL, which would delete the restored entry if it is opened later.
+func (inv Invitation) calendarEntryFor(held Revision) int {
+	if held.Sequence > 0 && !held.Cancelled {
+		return held.CalendarEntry
+	}
+	return inv.State.Reopened.Cancellations
+}
+
+func calendarUID(meetingID string, entry int) string {
+	if entry == 0 {
+		return meetingID + "@phonghop"
+	}
+	return fmt.Sprintf("%s.%d@phonghop", meetingID, entry)
 }
 
 // calendarMethodFor returns the calendar method: PUBLISH, REQUEST or CANCEL.

@@ -125,6 +125,8 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 
 	if changes := current.ChangesSince(held); len(changes) > 0 && !held.Cancelled {
 		subject, lines = inv.announceChanges(held, changes)
+	} else if held.Cancelled && held.CalendarEntry < inv.State.Reopened.Cancellations {
+		lines = append(lines, "Cuộc họp vẫn được tổ chức. Giấy mời này thay thông báo hủy đã gửi.")
 	} else if held.Sequence == 0 && inv.State.Rescheduled.Reason != "" { // they may have seen the old time in the app
 		lines = append(lines, "Cuộc họp đã đổi lịch."+sentence(" Lý do: ", inv.State.Rescheduled.Reason))
 	}

@@ -20,6 +20,8 @@ type Revision struct {
 	Ends      time.Time `json:"ends,omitzero"`
 	Place     string    `json:"place,omitempty"`
 	Cancelled bool      `json:"cancelled,omitempty"`
+	// CalendarEntry is part of the iCalendar UID. It is the number of cancellations that had been taken back when the entry was made.
+	CalendarEntry int `json:"calendar_entry,omitempty"`
 	// The following fields are digests. An empty digest is never compared: it means that this form of the invitation
 	// lacks the part.
 	Title   string `json:"title,omitempty"`
@@ -52,6 +54,8 @@ func (e Revision) Next(m meeting.State, withdrawn bool) Revision {
 		Title:     digest(m.Title),
 		Chair:     digest(nameWithPosition(planned.Chair)),
 	}
+
+	out.CalendarEntry = m.Reopened.Cancellations
 	if len(m.Sittings) == 0 { // later changes to the agenda are the meeting's own decisions
 		var items []string
 		for _, i := range planned.Agenda {

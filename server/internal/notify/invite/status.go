@@ -202,6 +202,7 @@ func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (m
 		meta := emailMetadata{Revision: inv.Revision, OnlyThisPerson: withdrawn && !inv.Revision.Cancelled}
 		meta.Cancelled = withdrawn
 		meta.Items = s.items
+		meta.CalendarEntry = inv.calendarEntryFor(s.LastSent)
 
 		if email.Metadata, err = json.Marshal(meta); err != nil {
 			return out, err

@@ -178,6 +178,7 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 		meeting.AnnounceVote{Item: item, Vote: id},
 		meeting.AnnounceVote{Item: item, Vote: id},
 		meeting.RemindInvited{},
+		meeting.Reopen{},
 	))
 
 	_ = m.tryCommand(chair, meeting.CancelVote{Item: item, Vote: id, Reason: "Nhầm"})

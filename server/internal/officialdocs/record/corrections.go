@@ -69,6 +69,10 @@ func (b *meetingRecordBuilder) trackLateEntry(e meeting.Event) {
 				delete(h.people, body.Person)
 				delete(h.memberships, body.Person)
 			}
+		case meeting.MeetingReopened:
+			if i == len(b.sittings)-1 { // as if the meeting had stayed closed
+				h.stateWithLatestReplies = b.state
+			}
 		case meeting.Described:
 			if isClosed && h.atEnd.Place == b.sittings[len(b.sittings)-1].atEnd.Place {
 				h.atEnd.Place = body.Place

@@ -118,6 +118,9 @@ func (s *EventSource) derive(id string, before, after meeting.State, e meeting.E
 		if after.IsCancelled() {
 			event.Type = protocol.EventMeetingCancelled
 		}
+	case meeting.MeetingReopened:
+		event.Type = protocol.EventMeetingReopened
+		ok = true
 	case meeting.DocumentReplaced:
 		var d meeting.Document
 		if d, ok = s.publicDocument(after, e.Item, body.Document); ok {

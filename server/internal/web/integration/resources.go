@@ -238,7 +238,7 @@ type NewAgendaItem struct {
 
 // WebhookEvent is the body of a webhook message.
 type WebhookEvent struct {
-	Type      protocol.WebhookEventType `json:"type" enum:"meeting.published,meeting.rescheduled,meeting.closed,meeting.cancelled,document.replaced,document.issued,webhook.test"`
+	Type      protocol.WebhookEventType `json:"type" enum:"meeting.published,meeting.rescheduled,meeting.closed,meeting.cancelled,meeting.reopened,document.replaced,document.issued,webhook.test"`
 	Timestamp time.Time                 `json:"timestamp" doc:"When the event happened."`
 	Data      WebhookData               `json:"data"`
 }

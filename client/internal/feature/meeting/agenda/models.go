@@ -170,6 +170,8 @@ type MeetingView struct {
 	ParticipantCount    int    // without projectors
 	Items               []ItemRow
 	CurrentItem         meeting.ItemID
+	// CanReopen means that the meeting is closed or cancelled, and that the user may take that back.
+	CanReopen bool
 	// CancellationReason is why the meeting was called off, or "". Rescheduled is the latest change of time or venue
 	// for the coming sitting, or zero.
 	CancellationReason string

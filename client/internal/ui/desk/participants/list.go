@@ -1,6 +1,9 @@
 package participants
 
 import (
+	"cmp"
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
@@ -163,6 +166,9 @@ func (pp *Pages) participantDetails(p desk.ParticipantRow) string {
 	if principal, ok := pp.meeting.Participant(p.StandInFor); ok {
 		out = i18n.Join("\n", out, i18n.T("role.stand_in_for", p.Name, principal.Name))
 	}
+	if p.IsExcluded {
+		out = i18n.Join("\n", out, i18n.T("reopen.guest_excluded"))
+	}
 	if !p.InRoster {
 		out = i18n.Join("\n", out, i18n.T("desk.not_in_roster"))
 	}
@@ -226,6 +232,13 @@ func (l *listTab) menu(ids []string) (out []widget.MenuItem) {
 	}
 
 	add(len(people) == 1, icons.Pencil, "desk.person_role", func() { l.editParticipant(people[0]) })
+	add(slices.ContainsFunc(people, func(p desk.ParticipantRow) bool { return p.IsExcluded }), icons.UserCheck, "reopen.readmit", func() {
+		var firstErr error
+		for _, p := range people {
+			firstErr = cmp.Or(firstErr, l.meeting.Submit(meeting.ReadmitGuest{Person: p.Person}))
+		}
+		l.meeting.ShowCommandResult(firstErr)
+	})
 	add(l.env.RoomAdmin.People().CanEditLists, icons.Users, "groups.save", func() {
 		if len(people) == 0 {
 			people = l.meeting.View.People

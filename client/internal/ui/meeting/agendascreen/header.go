@@ -99,8 +99,23 @@ func (v *Page) menu() (out []widget.MenuItem) {
 
 	add(v.RollCall.CanRecuse(id), icons.TriangleAlert, "recusal.title", goTo(route.Recusals{Meeting: id}))
 	add(!m.IsProjector && v.desk == nil, icons.Download, "export.title", goTo(route.Exports{Meeting: id}))
+	add(m.CanReopen, icons.RotateCcw, "reopen.title", v.confirmReopening)
 
 	return out
+}
+
+func (v *Page) confirmReopening() {
+	reopen := meeting.Reopen{Sitting: v.view.SittingCount}
+	effect := i18n.T("reopen.closed_help")
+	if v.view.CancellationReason != "" {
+		effect = i18n.T("reopen.cancelled_help")
+	}
+
+	v.Shell.Confirm(widget.Confirmation{
+		Title:    i18n.T("reopen.ask"),
+		HelpText: i18n.Join("\n", effect, i18n.T("reopen.stays")),
+		YesLabel: i18n.T("reopen.submit"),
+	}, func() { v.Shell.ShowCommandResult(v.Device.Submit(v.MeetingID, reopen)) })
 }
 
 func (v *Page) checkIn(meetingID string) {

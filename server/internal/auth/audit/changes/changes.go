@@ -185,7 +185,8 @@ func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audi
 		return r.audienceEntry(s, e.ID, e.Restricted, e.Audience), e.Restricted || len(e.Audience) > 0
 	case meeting.AudienceSet:
 		return r.audienceEntry(s, e.ID, e.Restricted, e.Audience), true
-	case meeting.MeetingPublished, meeting.ChairPassed, meeting.ActingAllowed, meeting.ActingTaken, meeting.DocumentHandlingSet:
+	case meeting.MeetingPublished, meeting.ChairPassed, meeting.ActingAllowed, meeting.ActingTaken, meeting.DocumentHandlingSet,
+		meeting.MeetingReopened, meeting.GuestReadmitted:
 		data, _ := json.Marshal(e) // the event log has encoded it already
 		return audit.Entry{
 			Action:   protocol.AuditSettingChanged,
