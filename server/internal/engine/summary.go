@@ -99,7 +99,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 			roles[i] = string(f)
 		}
 		b.RolesByPerson[string(id)] = roles
-		if a, ok := s.RSVPs[id]; ok {
+		if a := s.RSVPs[id]; a.IsCurrent() {
 			b.RSVPByPerson[string(id)] = string(a.Reply)
 		} else if s.MayRSVP(id) {
 			b.RSVPByPerson[string(id)] = protocol.RSVPNone

@@ -22,6 +22,7 @@ type RecordPresence struct {
 	// from applying to a later sitting. 0 means the current sitting or, if none is open, the next one.
 	Sitting int `json:"sitting,omitempty"`
 	// If OnlyUnrecorded is true, the command skips people whose presence is already recorded when the command arrives.
+	// It then does not record as present those who have declined the invitation.
 	OnlyUnrecorded bool `json:"only_unrecorded,omitempty"`
 }
 
@@ -203,6 +204,8 @@ func (d *decision) filterPresenceChanges(register attendance.Register, people []
 			why = newRefusal(NotAllowed, "person")
 		case register.LatestEntry(who).As == c.As || (c.OnlyUnrecorded && len(register[who]) > 0):
 			continue
+		case c.OnlyUnrecorded && c.As == attendance.Present && d.state.RSVPs[who].Declines():
+			continue
 		case !d.state.People[d.actor.Person].HasRole(Secretary) && register.IsMarkedAwayByOther(who):
 			why = newRefusal(MarkedAway, "as")
 		case len(register[who]) >= attendance.MaxPresences:
@@ -246,7 +249,7 @@ func (s State) isMarkedAway(register attendance.Register, who PersonID) bool {
 	if as := register.LatestEntry(who).As; as != "" {
 		return as != attendance.Present
 	}
-	return s.RSVPs[who].Reply == Absent || s.RSVPs[who].Reply == SendsSubstitute
+	return s.RSVPs[who].Declines()
 }
 
 // checkInPresiding records the presence of the person who begins to preside. Only that person can overrule a mark that

@@ -1,6 +1,7 @@
 package meeting_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -54,7 +55,7 @@ func TestCancelEndsEverythingThatIsPending(t *testing.T) { // [C38]
 	}
 }
 
-func TestNewStartWithdrawsReplies(t *testing.T) { // [C39]
+func TestNewStartKeepsRepliesForTheOldTime(t *testing.T) { // [C39]
 	nextWeek := meetingStartTime.AddDate(0, 0, 7)
 	for _, c := range []struct {
 		name      string
@@ -71,7 +72,10 @@ func TestNewStartWithdrawsReplies(t *testing.T) { // [C39]
 		away := meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác", ExpectedStart: meetingStartTime}
 		w.mustDo(t, member, away)
 		w.mustDo(t, secretary, c.command)
-		if got := w.state.InvitationAnswerOf(member); (got == meeting.RSVP{}) != c.asksAgain {
+
+		got := w.state.InvitationAnswerOf(member)
+		isKept := got.Reply == away.Reply && got.Reason == away.Reason && got.OldStart.Equal(meetingStartTime) == c.asksAgain
+		if !isKept || got.IsForOldTime != c.asksAgain || slices.Contains(w.state.PendingRSVPs(), member) != c.asksAgain {
 			t.Errorf("%s: reply = %+v", c.name, got)
 		}
 		if move, ok := c.command.(meeting.Reschedule); ok && w.state.Rescheduled.Reason != move.Reason {
@@ -87,6 +91,42 @@ func TestNewStartWithdrawsReplies(t *testing.T) { // [C39]
 	}
 
 	wantRefusalCode(t, newPublishedMeeting(t), secretary, meeting.Reschedule{Starts: nextWeek}, meeting.NeedsReason)
+}
+
+func TestReplyForOldTimeCanBeConfirmed(t *testing.T) { // [C39]
+	w := newPublishedMeeting(t)
+	away := meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác"}
+	move := func(hours time.Duration) meeting.RSVP {
+		w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.Add(hours * time.Hour), Reason: "Bão"})
+		return w.state.InvitationAnswerOf(member)
+	}
+
+	w.mustDo(t, member, away)
+	move(1)
+	if got := move(2); !got.OldStart.Equal(meetingStartTime) {
+		t.Errorf("after two changes: %+v", got)
+	}
+	if got := move(0); got.IsForOldTime {
+		t.Errorf("back at the first time: %+v", got)
+	}
+
+	move(1)
+	w.mustDo(t, member, away)
+	if got := w.state.InvitationAnswerOf(member); got.IsForOldTime || got.Reason != away.Reason {
+		t.Errorf("after confirming: %+v", got)
+	}
+}
+
+func TestMarkingAllPresentSkipsKeptExcuse(t *testing.T) { // [C39]
+	w := newPublishedMeeting(t)
+	w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi công tác"})
+	w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.Add(time.Hour), Reason: "Bão"})
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	all := []meeting.PersonID{member, delegate}
+	w.mustDo(t, secretary, meeting.RecordPresence{People: all, As: attendance.Present, OnlyUnrecorded: true})
+	if w.state.IsPresent(member) || !w.state.IsPresent(delegate) {
+		t.Errorf("attendance = %+v", w.state.Attendance)
+	}
 }
 
 func TestNewStartReleasesStandIns(t *testing.T) { // [C39]

@@ -19,6 +19,7 @@ func TestEveryTimeInAnEventIsCorrectedOrKept(t *testing.T) { // [E15]
 		"meeting.described",
 		"official.comments_requested",
 		"official.version_extended",
+		"replies.outdated",
 		"vote.prepared",
 	}
 

@@ -226,7 +226,7 @@ func (s State) IsAway(who PersonID) bool {
 	if as := s.Attendance.LatestEntry(who).As; as != "" {
 		return as != attendance.Present
 	}
-	return s.RSVPs[who].Reply == Absent || s.RSVPs[who].Reply == SendsSubstitute
+	return s.RSVPs[who].Declines()
 }
 
 // revokePresenterRole is called when a participant is removed or becomes a projector. It ends their role as presenter

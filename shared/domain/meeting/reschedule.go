@@ -9,8 +9,8 @@ import (
 )
 
 // Reschedule changes the time or venue of a published or adjourned meeting, and gives the participants a reason. Only
-// the meeting's secretaries may send it. A new start withdraws the replies to the invitation, and moves the deadlines
-// of the documents that are still awaited by the same number of days. Check-ins and stand-ins for the old time are
+// the meeting's secretaries may send it. A new start marks the replies to the invitation as given for the old time, and moves the
+// deadlines of the documents that are still awaited by the same number of days. Check-ins and stand-ins for the old time are
 // dropped.
 type Reschedule struct {
 	Place  string    `json:"place,omitempty"`
@@ -100,8 +100,8 @@ func (d *decision) describe(desc Description, reason string) error {
 		return nil
 	}
 
-	for _, who := range slices.Sorted(maps.Keys(d.state.RSVPs)) {
-		d.emit("", RSVPGiven{Person: who})
+	if len(d.state.RSVPs) > 0 {
+		d.emit("", RepliesOutdated{d.state.Starts})
 	}
 
 	d.movePositions(desc.Day(d.now))

@@ -105,7 +105,7 @@ func (s State) reviewSittings(restricted ItemID) (out []Problem) {
 		for _, who := range slices.Sorted(maps.Keys(s.People)) {
 			p := s.People[who]
 			a := attended[who]
-			hasDeclined := s.RSVPs[who].Reply == Absent || s.RSVPs[who].Reply == SendsSubstitute
+			hasDeclined := s.RSVPs[who].Declines()
 			isStated := slices.ContainsFunc(s.RollCall(number)[who], func(e attendance.PresenceChange) bool { return e.Corrected })
 			switch {
 			case restricted != "" && !slices.Contains(s.Items[restricted].Audience, who):

@@ -36,7 +36,17 @@ type RSVP struct {
 	// At is the time of the response. By is who entered it: the invitee or a secretary.
 	At time.Time `json:"at"`
 	By PersonID  `json:"by"`
+	// IsForOldTime means that the meeting was moved after the response, which stands until the invitee replies again. OldStart is the
+	// start that it was given for, or zero if the meeting had none.
+	IsForOldTime bool      `json:"is_for_old_time,omitempty"`
+	OldStart     time.Time `json:"old_start,omitzero"`
 }
+
+// IsCurrent reports whether there is a response for the meeting's present start.
+func (r RSVP) IsCurrent() bool { return r.Reply != "" && !r.IsForOldTime }
+
+// Declines reports whether the invitee has said that they will not attend in person, for whichever start.
+func (r RSVP) Declines() bool { return r.Reply == Absent || r.Reply == SendsSubstitute }
 
 // RSVP commands.
 type (
@@ -60,12 +70,18 @@ type (
 
 // RSVP events, in the meeting stream.
 type (
-	// RSVPGiven replaces a person's answer to the invitation. An empty Reply withdraws the answer.
+	// RSVPGiven replaces a person's answer to the invitation. With an empty Reply, which only release 0.1.0 wrote, it
+	// withdraws the answer.
 	RSVPGiven struct {
 		Person   PersonID  `json:"person"`
 		Reply    RSVPReply `json:"reply"`
 		Name     string    `json:"name,omitempty"`
 		Position string    `json:"position,omitempty"`
+	}
+	// RepliesOutdated follows a change of the start. It marks the current responses as given for OldStart. Those that were given for the
+	// new start become current again.
+	RepliesOutdated struct {
+		OldStart time.Time `json:"old_start,omitzero"`
 	}
 	// InvitedReminded records a reminder to the invitees who had not responded.
 	InvitedReminded struct{}
@@ -79,6 +95,9 @@ func (RemindInvited) Kind() string { return "rsvp.remind_invited" }
 
 // Kind implements Body.
 func (RSVPGiven) Kind() string { return "rsvp.given" }
+
+// Kind implements Body.
+func (RepliesOutdated) Kind() string { return "replies.outdated" }
 
 // Kind implements Body.
 func (InvitedReminded) Kind() string { return "rsvp.invited_reminded" }
@@ -111,11 +130,11 @@ func (s State) MayBeRepresented(who PersonID, room roster.State) bool {
 	return ok && p.ExpectsRSVP() && !isDeputy
 }
 
-// PendingRSVPs returns the sorted IDs of the invitees who have not responded.
+// PendingRSVPs returns the sorted IDs of the invitees who have not responded for the present start.
 func (s State) PendingRSVPs() []PersonID {
 	var out []PersonID
 	for id, p := range s.People {
-		if _, answered := s.RSVPs[id]; !answered && p.ExpectsRSVP() {
+		if !s.RSVPs[id].IsCurrent() && p.ExpectsRSVP() {
 			out = append(out, id)
 		}
 	}
@@ -169,7 +188,7 @@ func (d *decision) giveRSVP(c GiveRSVP) error {
 	}
 
 	old := d.state.InvitationAnswerOf(c.Person)
-	if old.Reply == c.Reply && old.Reason == c.Reason && old.Name == c.Name && old.Position == c.Position {
+	if old.IsCurrent() && old.Reply == c.Reply && old.Reason == c.Reason && old.Name == c.Name && old.Position == c.Position {
 		return nil
 	}
 	if !isSelf {
@@ -218,7 +237,7 @@ func (c GiveRSVP) normalize() (GiveRSVP, error) {
 	return c, nil
 }
 
-var _ = declareEvents(StreamMeeting, State.applyRSVP, RSVPGiven{}, InvitedReminded{})
+var _ = declareEvents(StreamMeeting, State.applyRSVP, RSVPGiven{}, RepliesOutdated{}, InvitedReminded{})
 
 // applyRSVP applies an RSVP event.
 func (s State) applyRSVP(e Event) State {
@@ -232,6 +251,18 @@ func (s State) applyRSVP(e Event) State {
 			s.RSVPs = map[PersonID]RSVP{}
 		}
 		s.RSVPs[b.Person] = RSVP{Reply: b.Reply, Name: b.Name, Position: b.Position, At: e.At, By: e.By}
+	case RepliesOutdated:
+		s.RSVPs = maps.Clone(s.RSVPs)
+		for who, r := range s.RSVPs {
+			if !r.IsForOldTime {
+				r.IsForOldTime = true
+				r.OldStart = b.OldStart
+			} else if r.OldStart.Equal(s.Starts) {
+				r.IsForOldTime = false
+				r.OldStart = time.Time{}
+			}
+			s.RSVPs[who] = r
+		}
 	case InvitedReminded:
 		s.RemindedAt = e.At
 	}

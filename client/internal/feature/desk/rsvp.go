@@ -61,15 +61,15 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 
 		row.StandInName = standIns[p.Person].Name
 		row.MustAttendInPerson = !c.State.MayBeRepresented(p.Person, c.View.Roster)
-		switch row.Answer.Reply {
-		case meeting.Coming:
-			out.AttendingCount++
-		case meeting.Absent:
-			out.AbsentCount++
-		case meeting.SendsSubstitute:
-			out.StandInCount++
-		default:
+		switch {
+		case !row.Answer.IsCurrent():
 			out.UnansweredCount++
+		case row.Answer.Reply == meeting.Coming:
+			out.AttendingCount++
+		case row.Answer.Reply == meeting.Absent:
+			out.AbsentCount++
+		default:
+			out.StandInCount++
 		}
 
 		out.Rows = append(out.Rows, row)
@@ -87,8 +87,9 @@ func (v InvitationResponsesView) withCheckIns(s meeting.State) InvitationRespons
 
 	v.Rows = slices.Clone(v.Rows)
 	for i := range v.Rows {
-		if row := &v.Rows[i]; row.Answer.Reply == "" && !register.ArrivalTime(row.ID).IsZero() {
-			row.Answer.Reply = meeting.Coming
+		if row := &v.Rows[i]; !row.Answer.IsCurrent() && !register.ArrivalTime(row.ID).IsZero() {
+			row.Answer = meeting.RSVP{Reply: meeting.Coming}
+			row.RecordedByName = ""
 			row.IsImplied = true
 			v.AttendingCount++
 			v.UnansweredCount--

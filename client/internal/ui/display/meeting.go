@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 )
@@ -168,4 +169,15 @@ func MeetingEndedLabel(p meeting.Phase) string {
 		return i18n.T("chair.adjourned")
 	}
 	return ""
+}
+
+// OldTimeOfReply says for which start a reply was given, or returns "" if the meeting has not been moved since.
+func OldTimeOfReply(r meeting.RSVP) string {
+	switch {
+	case !r.IsForOldTime:
+		return ""
+	case r.OldStart.IsZero():
+		return i18n.T("rsvp.for_old_time")
+	}
+	return i18n.Join(": ", i18n.T("rsvp.for_old_time"), datefmt.TimeAndDate(r.OldStart.Local()))
 }

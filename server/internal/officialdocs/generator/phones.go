@@ -49,6 +49,11 @@ func (p ContactList) XLSX(w io.Writer) error {
 }
 
 func replyText(a meeting.RSVP) string {
+	if a.IsForOldTime {
+		a.IsForOldTime = false
+		return replyText(a) + " (trả lời cho giờ cũ)"
+	}
+
 	switch a.Reply {
 	case meeting.Coming:
 		return "Dự họp"

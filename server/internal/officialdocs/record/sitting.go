@@ -176,7 +176,8 @@ func (h *sittingHistory) attendee(p Person, attended meeting.Attendance) Attende
 	}
 
 	a.Unrecorded = !a.MarkedAbsent && reply.Reply != meeting.Absent && reply.Reply != meeting.SendsSubstitute
-	if reply.Reply == meeting.SendsSubstitute && h.atEnd.StandIns()[p.Person].Person == "" {
+	isForThisSitting := reply.IsCurrent() || reply.OldStart.Equal(h.atEnd.Starts)
+	if reply.Reply == meeting.SendsSubstitute && isForThisSitting && h.atEnd.StandIns()[p.Person].Person == "" {
 		a.NamedStandIn = Person{Name: reply.Name, Position: reply.Position}
 	}
 

@@ -36,7 +36,7 @@ func (c MeetingContext) invitation() InvitationStatus {
 	}
 
 	hasNewDate := !c.State.Starts.Before(c.Now) && !c.State.Rescheduled.At.IsZero()
-	if c.State.Phase == meeting.Adjourned && !hasNewDate && out.Answer.Reply == "" {
+	if c.State.Phase == meeting.Adjourned && !hasNewDate && !out.Answer.IsCurrent() {
 		out.CanAnswer = false // the invitation was for the sitting that has ended
 	}
 
@@ -57,8 +57,8 @@ func invitationFromSummary(m protocol.MeetingSummary) InvitationStatus {
 	return InvitationStatus{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
 }
 
-// NeedsAnswer reports whether the user can answer and has not done so.
-func (i InvitationStatus) NeedsAnswer() bool { return i.CanAnswer && i.Answer.Reply == "" }
+// NeedsAnswer reports whether the user can answer and has not done so for the present start.
+func (i InvitationStatus) NeedsAnswer() bool { return i.CanAnswer && !i.Answer.IsCurrent() }
 
 // RemindedAt returns the time of the last reminder to reply. It is zero if there is none, or if it has not reached the server.
 func (c MeetingContext) RemindedAt() time.Time {

@@ -208,6 +208,7 @@ var expectedAttendees = memo.New("expected attendees", func(c agenda.MeetingCont
 		case p.StandInFor != "":
 			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.FullPosition(), StandInFor: c.PersonName(p.StandInFor)})
 		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || standIns[p.Person].Person != "":
+		case answer.Reply == meeting.SendsSubstitute && answer.IsForOldTime: // neither of the two has said that they will come
 		case answer.Reply == meeting.SendsSubstitute:
 			names = append(names, ExpectedAttendee{Name: answer.Name, Position: answer.Position, StandInFor: p.Name})
 		default:

@@ -69,7 +69,7 @@ func (d *DetailsForms) Open() {
 	}
 
 	objects := x.objects()
-	if v := d.meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() { // autosaving a half-typed date would withdraw all replies
+	if v := d.meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() { // autosaving a half-typed date would outdate all replies
 		objects = append(x.objectsWithoutSchedule(), widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary))
 	}
 

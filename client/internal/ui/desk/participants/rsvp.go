@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/desk/meetingedit"
+	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/entryfields"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -50,6 +51,8 @@ func (pp *Pages) ReplyCells(v desk.InvitationResponsesView) map[meeting.PersonID
 		switch {
 		case row.Answer.Reply == "":
 			cell = table.Cell{Text: label, Color: theme.SecondaryTextColor}
+		case row.Answer.IsForOldTime:
+			cell = table.Cell{Text: i18n.JoinWithDots(label, i18n.T("rsvp.for_old_time")), Color: theme.SecondaryTextColor}
 		case row.Answer.Reply == meeting.Coming:
 			cell.Chip = widget.ChipPositive
 		case row.Answer.Reply == meeting.SendsSubstitute && row.StandInName == "":
@@ -105,7 +108,7 @@ func replyDetailsText(row desk.InviteeResponseRow) string {
 		said = i18n.Join("\n", said, i18n.T("rsvp.noted_by", row.RecordedByName))
 	}
 
-	return i18n.Join("\n", row.FullPosition(), said)
+	return i18n.Join("\n", row.FullPosition(), said, display.OldTimeOfReply(a))
 }
 
 // peopleWithoutReplyText lists the people who have not replied, one per line, so that they can be contacted by other
@@ -113,7 +116,7 @@ func replyDetailsText(row desk.InviteeResponseRow) string {
 func peopleWithoutReplyText(v desk.InvitationResponsesView) string {
 	var b strings.Builder
 	for _, row := range v.Rows {
-		if row.Answer.Reply == "" {
+		if !row.Answer.IsCurrent() {
 			b.WriteString(i18n.Join(", ", row.Name, row.Position, row.Unit) + "\n")
 		}
 	}
@@ -222,7 +225,7 @@ func (pp *Pages) recordComing(row desk.InviteeResponseRow) {
 func (pp *Pages) recordReplyForPerson(row desk.InviteeResponseRow, reply meeting.GiveRSVP) error {
 	reply.Person = row.ID
 	err := pp.env.Agenda.AnswerInvitation(pp.meeting.ID, reply)
-	if err == nil && row.Answer.Reply != "" && !row.IsImplied && row.StandInName == "" {
+	if err == nil && row.Answer.IsCurrent() && !row.IsImplied && row.StandInName == "" {
 		before := meeting.GiveRSVP{
 			Person:   row.ID,
 			Reply:    row.Answer.Reply,

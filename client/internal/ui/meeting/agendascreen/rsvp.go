@@ -61,8 +61,9 @@ func buildReplyButtons(env shell.Env, meetingID string, invitation agenda.Invita
 func invitationHelp(m agenda.MeetingView) string {
 	moved := m.Rescheduled
 	help := invitationReplyText(m.Invitation)
-	if help == "" && !m.Starts.IsZero() && !moved.Starts.IsZero() && !moved.Starts.Equal(m.Starts) {
-		help = i18n.T("schedule.answer_again")
+	hasNewStart := !m.Starts.IsZero() && !moved.Starts.IsZero() && !moved.Starts.Equal(m.Starts)
+	if m.Invitation.Answer.IsForOldTime || (help == "" && hasNewStart) {
+		help = i18n.Join("\n", help, i18n.T("schedule.answer_again"))
 	} else if m.Invitation.Reminded {
 		help = i18n.T("rsvp.reminded")
 	}
@@ -82,14 +83,15 @@ func invitationReplyText(invitation agenda.InvitationStatus) string {
 	}
 
 	label, _ := display.InvitationReplyLabel(answer.Reply)
+	oldTime := display.OldTimeOfReply(answer)
 	if invitation.IsUnsent {
 		return display.JoinWithDots(label, answer.Name, i18n.T("state.will_send"))
 	}
 	if answer.Reply == meeting.SendsSubstitute {
-		return display.JoinWithDots(i18n.T("rsvp.said_stand_in", answer.Name), answer.Position, answer.Reason)
+		return display.JoinWithDots(i18n.T("rsvp.said_stand_in", answer.Name), answer.Position, answer.Reason, oldTime)
 	}
 
-	return display.JoinWithDots(i18n.T("rsvp.said", label), answer.Reason)
+	return display.JoinWithDots(i18n.T("rsvp.said", label), answer.Reason, oldTime)
 }
 
 func sendInvitationReply(env shell.Env, meetingID string, reply meeting.GiveRSVP) error {
@@ -107,6 +109,12 @@ func openAbsenceForm(env shell.Env, meetingID string, reply meeting.RSVPReply) {
 	name := field("rsvp.stand_in_name")
 	position := field("rsvp.stand_in_position")
 	reason := field("rsvp.reason")
+	if old := env.Agenda.Meeting(meetingID).Invitation.Answer; old.IsForOldTime && old.Reply == reply { // one tap confirms it
+		name.SetText(old.Name)
+		position.SetText(old.Position)
+		reason.SetText(old.Reason)
+	}
+
 	draft := pane.NewDraft(env.Drafts, "answer/"+meetingID+"/"+string(reply), name, position, reason)
 	required := reason
 

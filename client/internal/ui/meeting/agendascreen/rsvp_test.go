@@ -192,6 +192,25 @@ func TestInviteeSeesWhyMeetingWasMovedOrCancelled(t *testing.T) {
 	})
 }
 
+func TestMemberConfirmsExcuseForOldTime(t *testing.T) { // [C39]
+	apptest.Run(t, func(r *apptest.Room) {
+		invite(r)
+		r.Do(apptest.Member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Đi học ở tỉnh"})
+		r.Do(apptest.Secretary, meeting.Reschedule{Starts: r.State().Starts.Add(6 * time.Hour), Reason: "Bão"})
+
+		w := r.Open(apptest.Member)
+		w.ExpectText(i18n.T("inbox.answer_again"))
+		goToMeeting(w)
+		w.Go(replyDialog)
+		w.ExpectText("Đi học ở tỉnh", i18n.T("rsvp.for_old_time"), i18n.T("schedule.answer_again"))
+		w.Tap(i18n.T("rsvp.absent"))
+		w.Tap(i18n.T("common.send"))
+		if got := r.State().InvitationAnswerOf(apptest.Member); !got.IsCurrent() || got.Reason != "Đi học ở tỉnh" {
+			r.T.Errorf("reply = %+v", got)
+		}
+	})
+}
+
 func TestReplyFormLayouts(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		invite(r)

@@ -182,6 +182,9 @@ func remarkCell(r rollcall.Attendee) table.Cell {
 	if r.InvitationResponse.Reason != "" && r.Presence != attendance.Present {
 		parts = append(parts, i18n.T("rsvp.because", r.InvitationResponse.Reason))
 	}
+	if r.InvitationResponse.IsForOldTime && r.InvitationResponse.Declines() && r.Presence != attendance.Present {
+		parts = append(parts, i18n.T("rsvp.for_old_time"))
+	}
 
 	cell.Text = display.JoinWithDots(parts...)
 	return cell
