@@ -11,6 +11,7 @@ import (
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 var firstTaskRef = task.Ref{Task: "t1"}
@@ -226,7 +227,8 @@ func TestTaskStreamReloadsFromSnapshot(t *testing.T) {
 		fx.mustDoTasks("clerk", assignTaskCommand("member"))
 		for n := range 350 {
 			time.Sleep(time.Minute)
-			fx.mustDoTasks("head", task.Amend{Ref: firstTaskRef, Description: "Việc " + string(rune('a'+n%20))})
+			seen := text.BaseOf(fx.tasksOf("member").All()[0].Description)
+			fx.mustDoTasks("head", task.Amend{Ref: firstTaskRef, Description: "Việc " + string(rune('a'+n%20)), Replaces: seen})
 		}
 
 		want, err := json.Marshal(fx.tasksOf("member").All())

@@ -95,10 +95,11 @@ type (
 	}
 	// ChangeItem replaces an item's type, details and planned duration.
 	ChangeItem struct {
-		ID      ItemID      `json:"id"`
-		Type    ItemKind    `json:"type"`
-		Details ItemDetails `json:"details"`
-		Minutes int         `json:"minutes,omitempty"`
+		ID       ItemID      `json:"id"`
+		Type     ItemKind    `json:"type"`
+		Details  ItemDetails `json:"details"`
+		Minutes  int         `json:"minutes,omitempty"`
+		Replaces text.Digest `json:"replaces,omitempty"`
 	}
 	// SetAudience sets who may see an agenda item. If the item is restricted, the sender stays in its audience, so that
 	// someone can always manage it. People outside that audience also lose access to the sub-items, except sub-items

@@ -13,11 +13,12 @@ type (
 	// PlanConsultation replaces the content of a draft. A zero Rule means the committee's rule. Only secretaries may
 	// send it.
 	PlanConsultation struct {
-		Title     string    `json:"title"`
-		Note      string    `json:"note,omitempty"`
-		Questions []string  `json:"questions"`
-		Workdays  int       `json:"workdays"`
-		Rule      poll.Rule `json:"rule,omitzero"`
+		Title     string      `json:"title"`
+		Note      string      `json:"note,omitempty"`
+		Questions []string    `json:"questions"`
+		Workdays  int         `json:"workdays"`
+		Rule      poll.Rule   `json:"rule,omitzero"`
+		Replaces  text.Digest `json:"replaces,omitempty"`
 	}
 	// SubmitConsultation asks the leaders to approve a draft, and freezes it. Only secretaries may send it.
 	SubmitConsultation struct{}

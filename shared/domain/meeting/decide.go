@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"time"
 
 	"phonghop/shared/domain/entry"
@@ -33,8 +34,7 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	if err := d.decide(c); err != nil {
 		return nil, err
 	}
-
-	if err := d.checkOfficialDocumentsStand(); err != nil {
+	if err := cmp.Or(d.checkReplacedForm(c), d.checkOfficialDocumentsStand()); err != nil {
 		return nil, err
 	}
 

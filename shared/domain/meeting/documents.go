@@ -122,10 +122,11 @@ type (
 	}
 	// RetitleDocument changes the title and type of a document.
 	RetitleDocument struct {
-		Item     ItemID     `json:"item"`
-		Document DocumentID `json:"document"`
-		Title    string     `json:"title"`
-		Type     string     `json:"type,omitempty"`
+		Item     ItemID      `json:"item"`
+		Document DocumentID  `json:"document"`
+		Title    string      `json:"title"`
+		Type     string      `json:"type,omitempty"`
+		Replaces text.Digest `json:"replaces,omitempty"`
 	}
 	// MoveDocument changes the order of an item's documents. On a shelf or in a draft, it moves a document with all its
 	// versions to the folder or item To, if that is set. Private notes belong to the folder, so they appear again only if it is moved back.

@@ -6,6 +6,7 @@ import (
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/seating"
+	"phonghop/shared/text"
 )
 
 // FormOfAddress is how the UI addresses participants.
@@ -59,7 +60,8 @@ type (
 	// After the closing, it can only correct the title, the kind and the place.
 	Describe struct {
 		Description
-		WithoutBody bool `json:"without_body,omitempty"`
+		WithoutBody bool        `json:"without_body,omitempty"`
+		Replaces    text.Digest `json:"replaces,omitempty"`
 	}
 	// Publish makes the meeting visible to its participants and fixes the item numbers.
 	Publish struct{}

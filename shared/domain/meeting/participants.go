@@ -60,6 +60,7 @@ type (
 	// roster. In a closed meeting it can only fill a Vacancy, or complete the list of those who attended.
 	SetParticipant struct {
 		Participant Participant `json:"participant"`
+		Replaces    text.Digest `json:"replaces,omitempty"`
 	}
 	// RemoveParticipant removes a participant from the meeting.
 	RemoveParticipant struct {

@@ -1,6 +1,10 @@
 package meeting
 
-import "time"
+import (
+	"time"
+
+	"phonghop/shared/text"
+)
 
 // These commands save a person's reading position, bookmarks, speaking notes and last visit. They are sent to that
 // person's private notes stream and never to the shared meeting stream, so nobody else learns what the person reads.
@@ -18,8 +22,9 @@ type (
 	}
 	// SetSpeakingNote replaces what the person plans to say on an agenda item. An empty Text deletes it.
 	SetSpeakingNote struct {
-		Item ItemID `json:"item"`
-		Text string `json:"text"`
+		Item     ItemID    `json:"item"`
+		Text     string    `json:"text"`
+		Replaces text.Base `json:"replaces,omitempty"`
 	}
 	// MarkMeetingSeen records that the person has viewed the meeting. Later changes appear as new on all their devices.
 	MarkMeetingSeen struct {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/text"
 )
 
 // Reschedule changes the time or venue of a published or adjourned meeting, and gives the participants a reason. Only
@@ -13,10 +14,11 @@ import (
 // deadlines of the documents that are still awaited by the same number of days. Check-ins and stand-ins for the old time are
 // dropped.
 type Reschedule struct {
-	Place  string    `json:"place,omitempty"`
-	Starts time.Time `json:"starts,omitzero"` // zero postpones the meeting until further notice
-	Ends   time.Time `json:"ends,omitzero"`
-	Reason string    `json:"reason"` // one line
+	Place    string      `json:"place,omitempty"`
+	Starts   time.Time   `json:"starts,omitzero"` // zero postpones the meeting until further notice
+	Ends     time.Time   `json:"ends,omitzero"`
+	Reason   string      `json:"reason"` // one line
+	Replaces text.Digest `json:"replaces,omitempty"`
 }
 
 // Kind implements Command.

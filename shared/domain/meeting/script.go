@@ -6,15 +6,16 @@ import (
 	"phonghop/shared/text"
 )
 
-// MaxScript is the maximum length of the chair's script for one item, in runes.
+// MaxScript is the maximum length of the chair's script for one item, in runes. Merging can make it twice as long.
 const MaxScript = 10_000
 
 type (
 	// SetScript replaces the chair's script for an item: private text that the chair reads while running the item. An
 	// empty Text removes it. Everyone who may read the script may send this command.
 	SetScript struct {
-		Item ItemID `json:"item"`
-		Text string `json:"text,omitempty"`
+		Item     ItemID    `json:"item"`
+		Text     string    `json:"text,omitempty"`
+		Replaces text.Base `json:"replaces,omitempty"`
 	}
 	// ScriptSet replaces the chair's script. It belongs to the item's script stream.
 	ScriptSet struct {
@@ -72,6 +73,11 @@ func (d *decision) setScript(c SetScript) error {
 	script, ok := text.CleanParagraphs(c.Text, 0, MaxScript)
 	if !ok {
 		return newRefusal(Invalid, "text")
+	}
+
+	script, err := MergeText(d.state.Scripts[c.Item], c.Replaces, script, 2*MaxScript)
+	if err != nil {
+		return err
 	}
 	if script != d.state.Scripts[c.Item] {
 		d.emitTo(ScriptStream(c.Item), ScriptSet{script})

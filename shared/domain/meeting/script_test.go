@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
 )
 
 func TestScriptReachesOnlyChairsAndSecretaries(t *testing.T) { // [C25]
@@ -26,7 +27,7 @@ func TestScriptReachesOnlyChairsAndSecretaries(t *testing.T) { // [C25]
 	}
 
 	wantRefusal(t, w, chair, meeting.SetScript{Item: "alpha", Text: strings.Repeat("a", meeting.MaxScript+1)}, meeting.Invalid)
-	w.mustDo(t, chair, meeting.SetScript{Item: "alpha"})
+	w.mustDo(t, chair, meeting.SetScript{Item: "alpha", Replaces: text.BaseOf("Lời dẫn")})
 	if _, kept := w.state.Scripts["alpha"]; kept {
 		t.Error("an empty script is kept")
 	}

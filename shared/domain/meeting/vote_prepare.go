@@ -16,9 +16,10 @@ const maxTellers = 30 // per vote
 type (
 	// PrepareVote adds a vote with a client-chosen ID, or changes a vote whose question has not been shown yet.
 	PrepareVote struct {
-		Item ItemID   `json:"item"`
-		Vote VoteID   `json:"vote"`
-		Plan VotePlan `json:"plan"`
+		Item     ItemID      `json:"item"`
+		Vote     VoteID      `json:"vote"`
+		Plan     VotePlan    `json:"plan"`
+		Replaces text.Digest `json:"replaces,omitempty"`
 	}
 	// RemoveVote removes a vote that has not been opened.
 	RemoveVote struct {

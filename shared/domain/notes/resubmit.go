@@ -2,6 +2,7 @@ package notes
 
 import (
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
 )
 
 // CommandsToRestoreLostNotes compares s with an earlier state. It returns the commands that restore the strokes,
@@ -26,7 +27,7 @@ func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command)
 		was := earlier.speakingNotes[item]
 		now := s.speakingNotes[item]
 		if was.Text != now.Text && !was.At.Before(now.At) {
-			out = append(out, meeting.SetSpeakingNote{Item: item, Text: was.Text})
+			out = append(out, meeting.SetSpeakingNote{Item: item, Text: was.Text, Replaces: text.BaseOf(now.Text)})
 		}
 	}
 

@@ -11,7 +11,7 @@ import (
 
 // Limits on a person's speaking notes in one meeting. Their text also counts towards MaxSizeBytes.
 const (
-	MaxSpeakingNoteText = 8000 // runes, about ten minutes of speech
+	MaxSpeakingNoteText = 8000 // runes, about ten minutes of speech; merging can make it twice as long
 	MaxSpeakingNotes    = 500  // agenda items that have or had one
 )
 
@@ -44,11 +44,14 @@ func (s State) decideSetSpeakingNote(c meeting.SetSpeakingNote, at time.Time) (*
 		return nil, &meeting.Refusal{Code: meeting.Invalid, What: "item"}
 	case !ok:
 		return nil, &meeting.Refusal{Code: meeting.Invalid, What: "text"}
-	case cleaned == s.SpeakingNote(c.Item):
-		return nil, nil //nolint:nilnil // already satisfied
 	}
 
-	return s.checkLimits(Event{Layer: meeting.LayerID{Item: c.Item}, At: at, Body: SpeakingNoteSet{cleaned}})
+	merged, err := meeting.MergeText(s.SpeakingNote(c.Item), c.Replaces, cleaned, 2*MaxSpeakingNoteText)
+	if err != nil || merged == s.SpeakingNote(c.Item) {
+		return nil, err
+	}
+
+	return s.checkLimits(Event{Layer: meeting.LayerID{Item: c.Item}, At: at, Body: SpeakingNoteSet{merged}})
 }
 
 func (s State) withSpeakingNote(item meeting.ItemID, note speakingNote) State {

@@ -9,12 +9,14 @@ import (
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
+	"phonghop/shared/text"
 )
 
 // withSpeakingNote sets the note of item "i", by way of the encoded event and a snapshot.
-func withSpeakingNote(t *testing.T, s notes.State, text string, second int64) notes.State {
+func withSpeakingNote(t *testing.T, s notes.State, words string, second int64) notes.State {
 	t.Helper()
-	e, err := notes.Decide(s, meeting.SetSpeakingNote{Item: "i", Text: text}, ink.PageBounds{}, time.Unix(second, 0))
+	c := meeting.SetSpeakingNote{Item: "i", Text: words, Replaces: text.BaseOf(s.SpeakingNote("i"))}
+	e, err := notes.Decide(s, c, ink.PageBounds{}, time.Unix(second, 0))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -23,8 +25,8 @@ func withSpeakingNote(t *testing.T, s notes.State, text string, second int64) no
 	decoded, _ := notes.Decode(data, e.At)
 
 	data, _ = notes.Apply(s, decoded).Snapshot()
-	if s, err = notes.Restore(data); err != nil || s.SpeakingNote("i") != text || s.HasWriting() != (text != "") {
-		t.Fatalf("after setting %q: %s, %v", text, data, err)
+	if s, err = notes.Restore(data); err != nil || s.SpeakingNote("i") != words || s.HasWriting() != (words != "") {
+		t.Fatalf("after setting %q: %s, %v", words, data, err)
 	}
 
 	return s
@@ -33,8 +35,9 @@ func withSpeakingNote(t *testing.T, s notes.State, text string, second int64) no
 func TestSpeakingNoteIsRestoredUnlessChangedLater(t *testing.T) {
 	backup := withSpeakingNote(t, notes.State{}, "first", 1)
 	device := withSpeakingNote(t, backup, "second\nparagraph", 2)
-	want := []meeting.Command{meeting.SetSpeakingNote{Item: "i", Text: "second\nparagraph"}}
 	for _, server := range []notes.State{{}, backup} {
+		seen := text.BaseOf(server.SpeakingNote("i"))
+		want := []meeting.Command{meeting.SetSpeakingNote{Item: "i", Text: "second\nparagraph", Replaces: seen}}
 		if got := server.CommandsToRestoreLostNotes(device); !reflect.DeepEqual(got, want) {
 			t.Errorf("commands = %v", got)
 		}
@@ -51,6 +54,27 @@ func TestSpeakingNoteIsBounded(t *testing.T) {
 	for _, c := range []meeting.SetSpeakingNote{{Text: "no item"}, {Item: "i", Text: strings.Repeat("ệ", notes.MaxSpeakingNoteText+1)}} {
 		if _, err := notes.Decide(notes.State{}, c, ink.PageBounds{}, time.Time{}); err == nil {
 			t.Errorf("accepted %d bytes on item %q", len(c.Text), c.Item)
+		}
+	}
+}
+
+func TestOfflineTabletKeepsSpeechPreparedAtDesk(t *testing.T) { // [C52]
+	var s notes.State
+	for _, step := range []struct{ saw, writes, want string }{
+		{"", "Soạn ở bàn", "Soạn ở bàn"},
+		{"", "Ghi trên máy tính bảng", "Soạn ở bàn\nGhi trên máy tính bảng"},
+		{"Soạn ở bàn", "", "Ghi trên máy tính bảng"},
+		{"Ghi trên máy tính bảng", "Bản cuối", "Bản cuối"},
+	} {
+		c := meeting.SetSpeakingNote{Item: "i", Text: step.writes, Replaces: text.BaseOf(step.saw)}
+		e, err := notes.Decide(s, c, ink.PageBounds{}, time.Time{})
+		if err != nil || e == nil {
+			t.Fatalf("%+v: %v, %v", step, e, err)
+		}
+
+		s = notes.Apply(s, *e)
+		if got := s.SpeakingNote("i"); got != step.want {
+			t.Errorf("%+v: got %q", step, got)
 		}
 	}
 }

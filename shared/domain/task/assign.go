@@ -226,7 +226,8 @@ type Amend struct {
 	// Conclusion, if not 0, says that the description is the task's sentence in that revision of its conclusion.
 	Conclusion int `json:"conclusion,omitempty"`
 	// Unmark separates the task from its sentence. It stays a task of the item.
-	Unmark bool `json:"unmark,omitempty"`
+	Unmark   bool      `json:"unmark,omitempty"`
+	Replaces text.Base `json:"replaces,omitempty"`
 }
 
 // Amended changes the description and the helpers.
@@ -248,6 +249,14 @@ func (c Amend) decide(d *decision) error {
 	what, err := cleanText("description", c.Description, 1)
 	if err != nil {
 		return err
+	}
+
+	what, err = meeting.MergeText(d.task.Description, c.Replaces, what, MaxText)
+	if err != nil {
+		return err
+	}
+	if what == "" { // each writer has removed the lines that the other kept
+		return newRefusal(meeting.ChangedSinceRead, "replaces")
 	}
 
 	helpers, err := normalizeHelpers(c.Helpers, d.task.Assignee.Person)

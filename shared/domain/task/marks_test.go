@@ -6,6 +6,7 @@ import (
 
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/text"
 )
 
 var markedPeople = []roster.Person{
@@ -103,7 +104,8 @@ func TestTaskOfAPastMeeting(t *testing.T) {
 	do(task.Assign{Ref: ref, Description: "Sửa cầu", Due: "2027-01-20", Assignee: task.Party{Person: "nam"}, Source: source})
 	do(task.SetDue{Ref: ref, Step: "s", Due: "2027-01-25"})
 	do(task.Confirm{Ref: ref})
-	if x := do(task.Amend{Ref: ref, Description: "Sửa cầu treo", Conclusion: 5000}); !x.IsMark() || x.Description != "Sửa cầu treo" {
+	reword := task.Amend{Ref: ref, Description: "Sửa cầu treo", Conclusion: 5000, Replaces: text.BaseOf("Sửa cầu")}
+	if x := do(reword); !x.IsMark() || x.Description != "Sửa cầu treo" {
 		t.Errorf("a completed task did not follow its sentence: %+v", x)
 	}
 	if x := do(task.Amend{Ref: ref, Description: "Sửa cầu treo", Unmark: true}); x.IsMark() || x.Source.Item != "i" {

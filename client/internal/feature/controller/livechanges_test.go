@@ -104,8 +104,9 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	secretary.mustSucceed(err)
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.MoveItem{ID: added}))
 	form := desk.ItemFormOf(secretary.Agenda.Meeting(m.id).Items[0])
+	seen := form
 	form.Title = "Báo cáo đã sửa tên"
-	secretary.mustSucceed(secretary.Device.Submit(m.id, form.ChangeCommand(m.item)))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, form.ChangeCommand(m.item, seen)))
 	secretary.MeetingAdmin.AttachFile(m.id, m.item, samplePDF("Phụ lục", 2))
 
 	err = secretary.Device.Submit(m.id, meeting.RemoveDocument{Item: m.item, Document: m.doc})

@@ -8,7 +8,6 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
@@ -31,7 +30,11 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	m := openTestMeeting(secretary, 12)
 	secretary.mustSucceed(secretary.Device.Submit(
 		m.id,
-		desk.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, Unit: "Sở Tài chính"}.ChangeCommand(m.item),
+		meeting.ChangeItem{
+			ID:      m.item,
+			Type:    meeting.ItemReport,
+			Details: meeting.ItemDetails{Title: "Báo cáo kinh tế - xã hội", Unit: "Sở Tài chính"},
+		},
 	))
 	dir := t.TempDir()
 	d := startDevice(t, dir)

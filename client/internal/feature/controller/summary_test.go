@@ -30,7 +30,7 @@ func TestSpeakingNoteWrittenOfflineIsFoundAndSurvivesARestore(t *testing.T) {
 		return own.SpeakingNote(item) == text && d.Device.SessionView().PendingCommandCount == 0
 	}
 	b.room.Stop()
-	d.mustSucceed(d.Annotations.SetSpeakingNote(id, item, text))
+	d.mustSucceed(d.Annotations.SetSpeakingNote(id, item, text, ""))
 	d.waitFor("the note", func() bool { return d.Annotations.SpeakingNote(id, item).Text == text })
 	b.room.Start()
 	d.waitFor("the note on the server", isOnServer)

@@ -265,9 +265,16 @@ func (f ItemForm) details() meeting.ItemDetails {
 	return meeting.ItemDetails{Title: f.Title, Unit: f.Unit, Reporter: f.Reporter}
 }
 
-// ChangeCommand returns the command that gives an item the form's details and planned time, but not its audience.
-func (f ItemForm) ChangeCommand(item meeting.ItemID) meeting.ChangeItem {
-	return meeting.ChangeItem{ID: item, Type: f.Kind, Details: f.details(), Minutes: f.PlannedMinutes}
+// ChangeCommand returns the command that gives an item the form's details and planned time, but not its audience. seen is
+// the item as the user saw it.
+func (f ItemForm) ChangeCommand(item meeting.ItemID, seen ItemForm) meeting.ChangeItem {
+	return meeting.ChangeItem{
+		ID:       item,
+		Type:     f.Kind,
+		Details:  f.details(),
+		Minutes:  f.PlannedMinutes,
+		Replaces: meeting.DigestOfItem(seen.details()),
+	}
 }
 
 // ItemFormOf returns the editable fields of an item.

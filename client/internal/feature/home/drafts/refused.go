@@ -46,7 +46,13 @@ func (svc *Service) DiscardRefusedText(id string) {
 }
 
 func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
-	if text := typedText(r.Command); utf8.RuneCountInString(text) >= minRefusedText {
+	text := typedText(r.Command)
+	isConflict := r.Code == string(meeting.ChangedSinceRead) && r.What == "replaces"
+	if isConflict {
+		text = strings.TrimSpace(typedFormFields(r.Command) + "\n" + text)
+	}
+
+	if isConflict || utf8.RuneCountInString(text) >= minRefusedText {
 		stream, _ := protocol.ParseStream(r.Stream)
 		refused := RefusedText{
 			ID:      r.ID,
@@ -94,4 +100,26 @@ func typedText(c meeting.Command) string {
 	}
 
 	return strings.TrimSpace(strings.Join(texts, "\n"))
+}
+
+// typedFormFields returns, one per line, the fields of a command that replaces a form (SPEC [C52a]).
+func typedFormFields(c meeting.Command) string {
+	var f struct {
+		Title, Kind, Place, Note string
+		Questions                []string
+		Details                  meeting.ItemDetails
+		Participant              meeting.Participant
+		Plan                     meeting.VotePlan
+	}
+
+	data, _ := json.Marshal(c)
+	_ = json.Unmarshal(data, &f)
+
+	p := f.Participant
+	texts := []string{f.Title, f.Kind, f.Place, f.Note, f.Details.Title, f.Details.Unit, p.Name, p.Position, p.Unit, f.Plan.Question}
+	for _, option := range f.Plan.Poll.Options {
+		texts = append(texts, option.Label)
+	}
+
+	return strings.Join(slices.DeleteFunc(append(texts, f.Questions...), func(s string) bool { return s == "" }), "\n")
 }

@@ -15,6 +15,8 @@ type Conclusion struct {
 	At         time.Time
 	// IsCorrection means that this revision replaced an earlier text after the item or sitting ended.
 	IsCorrection bool
+	// HasConflict means that the text has two writers' versions of a passage.
+	HasConflict bool
 	// ApprovedAt is when the chair approved this text, or zero. ApprovedBy is the chair's name.
 	ApprovedAt time.Time
 	ApprovedBy string
@@ -38,6 +40,7 @@ func (c MeetingContext) conclusion(revision meeting.Conclusion) Conclusion {
 		AuthorName:   c.PersonName(revision.By),
 		At:           revision.At,
 		IsCorrection: revision.Correction,
+		HasConflict:  revision.HasConflict && revision.ApprovedAt.IsZero(),
 		ApprovedAt:   revision.ApprovedAt,
 		ApprovedBy:   c.PersonName(revision.ApprovedBy),
 	}

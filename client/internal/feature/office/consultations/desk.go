@@ -49,6 +49,10 @@ func (d Desk) Draft(id string) Draft {
 		},
 	}
 
+	if s.Exists() {
+		out.Replaces = meeting.DigestOfConsultation(s)
+	}
+
 	for _, v := range s.ConsultationQuestions() {
 		out.Questions = append(out.Questions, v.Plan.Question)
 		out.Rule = v.Plan.Poll.Rule

@@ -10,6 +10,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/text"
 )
 
 // Conclusion is a text of an item's conclusion, with the tasks that mark its sentences.
@@ -182,6 +183,7 @@ func (svc *Service) RevisionOfMark(m task.Mark) TaskDraft {
 // UnmarkedDraft returns the draft that keeps a task as it is, but no longer as a mark.
 func UnmarkedDraft(t task.Task) TaskDraft {
 	d := TaskDraft{Revises: t.ID, Description: t.Description, DueDate: t.Due, Assignee: t.Assignee.Person, Source: t.Source}
+	d.Replaces = text.BaseOf(t.Description)
 	d.Source.Conclusion = 0
 	for _, h := range t.Helpers {
 		d.Helpers = append(d.Helpers, h.Person)
@@ -215,5 +217,6 @@ func (svc *Service) reviseTask(draft TaskDraft) error {
 		Helpers:     Parties(draft.Helpers),
 		Conclusion:  draft.Source.Conclusion,
 		Unmark:      draft.Source.Conclusion == 0,
+		Replaces:    draft.Replaces,
 	})
 }

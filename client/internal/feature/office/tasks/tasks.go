@@ -14,6 +14,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/text"
 )
 
 // TaskRow is a task with flags computed for the current user.
@@ -299,6 +300,8 @@ type TaskDraft struct {
 	Parent      task.ID // set for a subtask
 	// Revises is the task that came from an earlier wording of this sentence, or "". AssignTask then updates that task.
 	Revises task.ID
+	// Replaces names the description that the revised task had when the draft was made.
+	Replaces text.Base
 }
 
 // presidingChair returns the current or last presiding chair, or else the most senior chair.

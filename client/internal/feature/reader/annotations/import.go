@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // ImportResult counts the marks of an annotated copy: the strokes that were added, those that the user already had, and the
@@ -69,7 +70,7 @@ func (svc *Service) addImported(
 	if old := own.SpeakingNote(at.Item); err == nil && !strings.Contains(words(old), words(marks.SpeakingNote)) {
 		// either may be the newer one
 		out.Added++
-		err = svc.SetSpeakingNote(meetingID, at.Item, strings.TrimSpace(old+"\n\n"+marks.SpeakingNote))
+		err = svc.SetSpeakingNote(meetingID, at.Item, strings.TrimSpace(old+"\n\n"+marks.SpeakingNote), text.BaseOf(old))
 	}
 
 	return out, err

@@ -8,6 +8,7 @@ import (
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/notesummary"
+	"phonghop/shared/text"
 )
 
 // Summary is the user's private notes in a meeting.
@@ -87,14 +88,16 @@ func offersSpeakingNotes(s meeting.State) bool {
 func (svc *Service) SpeakingNote(meetingID string, item meeting.ItemID) SpeakingNote {
 	v := svc.device.SessionView()
 	s := v.Meetings[meetingID]
-	text := v.Notes[meetingID].SpeakingNote(item)
+	words := v.Notes[meetingID].SpeakingNote(item)
 	if item == "" || !s.MaySeeItem(v.Me.ID, item) {
 		return SpeakingNote{}
 	}
-	return SpeakingNote{IsOffered: text != "" || offersSpeakingNotes(s), ItemTitle: s.ItemDetails(item).Title, Text: text}
+	return SpeakingNote{IsOffered: words != "" || offersSpeakingNotes(s), ItemTitle: s.ItemDetails(item).Title, Text: words}
 }
 
-// SetSpeakingNote replaces the user's speaking note on an item, or deletes it if text is empty. It works offline.
-func (svc *Service) SetSpeakingNote(meetingID string, item meeting.ItemID, text string) error {
-	return svc.device.SubmitInk(meetingID, meeting.LayerID{Item: item}, true, meeting.SetSpeakingNote{Item: item, Text: text})
+// SetSpeakingNote replaces the user's speaking note on an item, or deletes it if words is empty. seen names the text that
+// the user began with; lines that another device has written since are kept. It works offline.
+func (svc *Service) SetSpeakingNote(meetingID string, item meeting.ItemID, words string, seen text.Base) error {
+	c := meeting.SetSpeakingNote{Item: item, Text: words, Replaces: seen}
+	return svc.device.SubmitInk(meetingID, meeting.LayerID{Item: item}, true, c)
 }

@@ -13,6 +13,7 @@ import (
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // Template is a preset for a vote. Its translation key is "vote.template." + name.
@@ -84,6 +85,8 @@ type VoteForm struct {
 	SavedRule poll.Rule
 	// Settings holds the advanced settings; nil means the template's defaults.
 	Settings *VoteSettings
+	// Replaces names the existing vote as it was when the form was read.
+	Replaces text.Digest `json:"-"`
 }
 
 // PrepareVote creates or edits a vote on an agenda item. If the vote ID is "", it creates a new vote. An existing vote
@@ -103,7 +106,7 @@ func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meet
 		plan.About.Version = d.LatestVersion().Number // page numbers are specific to a version
 	}
 
-	return svc.device.Submit(meetingID, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan})
+	return svc.device.Submit(meetingID, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan, Replaces: f.Replaces})
 }
 
 // VoteForm returns the form of an existing vote.
@@ -132,6 +135,7 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 		IsManual:         v.Plan.Manual,
 		Document:         about.Place.Document,
 		Page:             about.Place.Page,
+		Replaces:         meeting.DigestOfVote(v.Plan),
 	}
 	if f.Template.NeedsOptions() {
 		for _, o := range p.Options {

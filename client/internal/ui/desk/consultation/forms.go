@@ -218,6 +218,7 @@ func (s *Screen) openRenameForm(id meeting.DocumentID, title, kind string) {
 			Document: id,
 			Title:    field.Value(),
 			Type:     kind,
+			Replaces: meeting.DigestOfDocument(title, kind),
 		})
 		if err == nil {
 			f.Close()

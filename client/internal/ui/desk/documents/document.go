@@ -249,12 +249,13 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 			_, now, ok := d.findDocument(item, doc.ID)
 			return documentTitleAndKind{now.Title, now.Kind}, ok
 		},
-		Set: func(_, want documentTitleAndKind) error {
+		Set: func(now, want documentTitleAndKind) error {
 			return d.meeting.Submit(meeting.RetitleDocument{
 				Item:     item,
 				Document: doc.ID,
 				Title:    want.title,
 				Type:     want.kind,
+				Replaces: meeting.DigestOfDocument(now.title, now.kind),
 			})
 		},
 		Describe: func() string { return i18n.T("desk.did_rename", title.Value()) },

@@ -69,23 +69,24 @@ func (d *Section) proposalPanel(item meeting.ItemID, p nameProposal) fyne.Canvas
 
 // acceptProposal renames a document and records an undo step.
 func (d *Section) acceptProposal(item meeting.ItemID, p nameProposal) {
-	rename := func(to documentTitleAndKind) func() error {
+	rename := func(from, to documentTitleAndKind) func() error {
 		return func() error {
 			return d.meeting.Submit(meeting.RetitleDocument{
 				Item:     item,
 				Document: p.document,
 				Title:    to.title,
 				Type:     to.kind,
+				Replaces: meeting.DigestOfDocument(from.title, from.kind),
 			})
 		}
 	}
 
-	err := rename(p.proposed)()
+	err := rename(p.current, p.proposed)()
 	if err == nil {
 		d.meeting.RecordUndoStep(meetingedit.UndoStep{
 			Description: i18n.T("desk.did_rename", p.proposed.title),
-			Undo:        rename(p.current),
-			Redo:        rename(p.proposed),
+			Undo:        rename(p.proposed, p.current),
+			Redo:        rename(p.current, p.proposed),
 		})
 	}
 

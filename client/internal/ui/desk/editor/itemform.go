@@ -378,7 +378,7 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want desk.ItemForm) error 
 		if sameItem(current, brief) {
 			return nil
 		}
-		return ed.Meeting.Submit(brief.ChangeCommand(id))
+		return ed.Meeting.Submit(brief.ChangeCommand(id, current))
 	}, func() error {
 		if same {
 			return nil

@@ -50,7 +50,11 @@ func (d *DetailsForms) Open() {
 		Equal:     sameMeeting,
 		Current:   func() (desk.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
 		Set: func(current, want desk.MeetingForm) error {
-			return d.meeting.Submit(meeting.Describe{Description: want.Description(), WithoutBody: want.Body == "" && current.Body != ""})
+			return d.meeting.Submit(meeting.Describe{
+				Description: want.Description(),
+				WithoutBody: want.Body == "" && current.Body != "",
+				Replaces:    meeting.DigestOfDescription(current.Description()),
+			})
 		},
 		Describe: func() string { return i18n.T("desk.did_details") },
 	}

@@ -182,6 +182,7 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 			f.ShowFieldError(x.firstDay, i18n.T("schedule.in_past"))
 		default:
 			move := meeting.Reschedule{Place: m.Place, Starts: m.Starts, Ends: m.Ends, Reason: reason.Value()}
+			move.Replaces = meeting.DigestOfDescription(old.Description())
 			d.forms.host.Send(session.Command(d.meeting.ID, move), f.BeginRequest(onRescheduled))
 		}
 

@@ -262,6 +262,26 @@ func TestInboxKeepsARefusedText(t *testing.T) {
 	})
 }
 
+func TestInboxKeepsATitleThatCameSecond(t *testing.T) { // [C52a]
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		w := r.Open(apptest.Secretary)
+		retitle := func(title string) meeting.Command {
+			d := r.State().Description
+			seen := meeting.DigestOfDescription(d)
+			d.Title = title
+			return meeting.Describe{Description: d, Replaces: seen}
+		}
+
+		r.Disconnect()
+		r.Must(w.Controller.Device.Submit(apptest.MeetingID, retitle("Họp tối")))
+		r.Do(apptest.Secretary, retitle("Họp sáng"))
+		r.Reconnect()
+		apptest.ExpectEqual(r, "the title", r.State().Title, "Họp sáng")
+		w.ExpectText("Họp tối")
+	})
+}
+
 func TestInboxReportsWhatARestoreHasLost(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		const lost = "Đề án chuyển đổi số"

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"phonghop/client/internal/ui/kit/input"
+	"phonghop/shared/text"
 )
 
 // DraftStore saves unsent text on the device under a name and loads it again. Saving "" deletes the draft.
@@ -20,7 +21,8 @@ type Draft struct {
 	fields        []*input.TextField
 	initialTexts  []string
 	prefilledText string
-	baseText      string // the prefilled text when the user began typing
+	baseText      string     // the prefilled text when the user began typing
+	skipped       draftField // the saved first field, if its original text has changed
 	closed        bool
 }
 
@@ -48,6 +50,8 @@ func NewDraft(store DraftStore, name string, fields ...*input.TextField) *Draft 
 		if was.OriginalText == t.initialTexts[i] {
 			fields[i].SetText(was.Text)
 			t.baseText = was.BaseText
+		} else if i == 0 {
+			t.skipped = was
 		}
 	}
 
@@ -69,15 +73,21 @@ func DraftText(store DraftStore, name string) string {
 
 // Prefill puts an initial text into the draft's only field if that field is empty. After a restart, the user's draft is
 // restored even if the initial text has changed.
-func (t *Draft) Prefill(text string) {
-	t.prefilledText = text
+func (t *Draft) Prefill(initial string) {
+	t.prefilledText = initial
 	if f := t.fields[0]; f.Text() != "" {
 		f.SetTextAndMoveToEnd(f.Text())
+	} else if t.skipped.Text != "" { // release 0.1.0 filled some of these fields before it made their draft
+		t.baseText = t.skipped.OriginalText
+		f.SetTextAndMoveToEnd(t.skipped.Text)
 	} else {
-		t.baseText = text
-		f.SetTextAndMoveToEnd(text)
+		t.baseText = initial
+		f.SetTextAndMoveToEnd(initial)
 	}
 }
+
+// Base names the text that was prefilled when the user began typing, which may have been before a restart.
+func (t *Draft) Base() text.Base { return text.BaseOf(t.baseText) }
 
 // IsOutdated reports whether the restored draft began from another text than the prefilled one.
 func (t *Draft) IsOutdated() bool { return t.baseText != t.prefilledText }
@@ -94,13 +104,13 @@ func (t *Draft) save() {
 		changed = changed || (now[i].OriginalText != now[i].Text && now[i].Text != t.prefilledText)
 	}
 
-	text := ""
+	encoded := ""
 	if changed {
 		data, _ := json.Marshal(now) // cannot fail for strings
-		text = string(data)
+		encoded = string(data)
 	}
 
-	t.store.SaveDraft(t.key, text)
+	t.store.SaveDraft(t.key, encoded)
 }
 
 // MarkSaved deletes the draft. Call it when the current text has been saved permanently. If the user edits the text

@@ -192,6 +192,7 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 					Document: d.ID,
 					Title:    title,
 					Type:     d.Kind,
+					Replaces: meeting.DigestOfDocument(d.Title, d.Kind),
 				})
 			}))
 		}),

@@ -71,7 +71,12 @@ func openFolderForm(env shell.Env, s library.Shelf, f library.Folder) {
 			}
 		}
 
-		return env.Device.Submit(s.ID, meeting.ChangeItem{ID: f.ID, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: title}})
+		return env.Device.Submit(s.ID, meeting.ChangeItem{
+			ID:       f.ID,
+			Type:     meeting.ItemOther,
+			Details:  meeting.ItemDetails{Title: title},
+			Replaces: meeting.DigestOfItem(meeting.ItemDetails{Title: f.Title}),
+		})
 	}
 
 	env.Shell.Push(v)

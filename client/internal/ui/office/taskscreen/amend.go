@@ -75,7 +75,12 @@ func (v *taskEditor) possibleHelpers() []device.PersonRow {
 
 func (v *taskEditor) save() {
 	if !v.SubmitText(task.MaxText, func(text string) error {
-		return v.Device.SubmitTask(task.Amend{Ref: task.Ref{Task: v.task.ID}, Description: text, Helpers: tasks.Parties(v.helpers)})
+		return v.Device.SubmitTask(task.Amend{
+			Ref:         task.Ref{Task: v.task.ID},
+			Description: text,
+			Helpers:     tasks.Parties(v.helpers),
+			Replaces:    v.Draft.Base(),
+		})
 	}) {
 		v.scroll.Refresh()
 		return

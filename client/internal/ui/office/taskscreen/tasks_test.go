@@ -16,6 +16,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // user has received tasks from the Chair, and has assigned tasks to the Reporter.
@@ -306,7 +307,7 @@ func TestAssignerEditsTheDescriptionAndTheHelpers(t *testing.T) {
 			r.T.Errorf("the task is %q, with the helpers %+v", got.Description, got.Helpers)
 		}
 
-		r.DoTask(user, task.Amend{Ref: ref("theirs"), Description: theirTask})
+		r.DoTask(user, task.Amend{Ref: ref("theirs"), Description: theirTask, Replaces: text.BaseOf("Lập danh mục dự án")})
 		w.TapInMenu(i18n.T("task.do.amend"))
 		expectFieldText(w, theirTask) // and not the old draft
 	})

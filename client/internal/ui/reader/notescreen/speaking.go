@@ -25,8 +25,8 @@ var _ = shell.Handle(editSpeakingNote)
 func editSpeakingNote(env shell.Env, r route.SpeakingNote) {
 	note := env.Annotations.SpeakingNote(r.Meeting, r.Item)
 	field := input.NewTextArea(i18n.T("summary.speaking_private"), "", 8)
-	field.SetTextAndMoveToEnd(note.Text)
 	draft := pane.NewDraft(env.Drafts, "speaking/"+r.Meeting+"/"+string(r.Item), field)
+	draft.Prefill(note.Text)
 
 	submit := func() bool {
 		if len([]rune(field.Text())) > notes.MaxSpeakingNoteText {
@@ -34,11 +34,11 @@ func editSpeakingNote(env shell.Env, r route.SpeakingNote) {
 			return false
 		}
 
-		if field.Text() == note.Text { // unchanged; saving could overwrite a newer text from another device
+		if field.Text() == note.Text {
 			return true
 		}
 
-		if err := env.Annotations.SetSpeakingNote(r.Meeting, r.Item, field.Text()); err != nil {
+		if err := env.Annotations.SetSpeakingNote(r.Meeting, r.Item, field.Text(), draft.Base()); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return false
 		}

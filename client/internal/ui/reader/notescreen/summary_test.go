@@ -28,6 +28,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 const (
@@ -63,7 +64,7 @@ func openWithNotes(r *apptest.Room) *apptest.Window {
 	highlight := apptest.NewStroke(ink.TextHighlight, 85, 400, 320, 416)
 	note := newComment()
 	note.AttachedTo = highlight.ID
-	r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, apptest.BudgetItem, speech))
+	r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, apptest.BudgetItem, speech, ""))
 	w.Annotate(apptest.ProposalPage(1, 2), highlight, note, newScribble())
 
 	return w
@@ -255,7 +256,7 @@ func TestSpeakingNoteKeepsItsDraft(t *testing.T) {
 		// An unchanged note is not sent, because it would overwrite a newer one.
 		w.Tap(i18n.T("summary.speaking"))
 		w.Act(func() {
-			r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, apptest.BudgetItem, "Đề nghị mới."))
+			r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, apptest.BudgetItem, "Đề nghị mới.", text.BaseOf(speech)))
 		})
 		w.Tap(i18n.T("common.save"))
 		expectOnServer("Đề nghị mới.")
@@ -267,6 +268,18 @@ func TestSpeakingNoteKeepsItsDraft(t *testing.T) {
 		w.Tap("Đề nghị mới.")
 		w.Tap(i18n.T("common.save"))
 		expectOnServer("Đề nghị mới. Hết.")
+
+		// A draft keeps the text that it began with, so what another device writes meanwhile stays.
+		w.Tap("Đề nghị mới. Hết.")
+		w.Type(" Xin cảm ơn.")
+		w.Tap(i18n.T("common.cancel"))
+		w.Act(func() {
+			r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, apptest.BudgetItem, "Soạn ở bàn.", ""))
+		})
+		w.Restart()
+		w.Go(route.SpeakingNote{Meeting: apptest.MeetingID, Item: apptest.BudgetItem})
+		w.Tap(i18n.T("common.save"))
+		expectOnServer("Soạn ở bàn.\nĐề nghị mới. Hết. Xin cảm ơn.")
 	})
 }
 

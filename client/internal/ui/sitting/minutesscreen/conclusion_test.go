@@ -100,7 +100,7 @@ func TestConclusionEditorInsertsSnippetsAndKeepsItsDraft(t *testing.T) {
 
 		conclusionField(w).SetText(want)
 		tap(w, "conclusion.record")
-		expectConclusion(r, item, want)
+		expectConclusion(r, item, "Của người khác\n"+want)
 		w.ExpectText(i18n.T("conclusion.open"), i18n.T("conclusion.mend"))
 		w.ExpectNoText(i18n.T("conclusion.go_on"))
 

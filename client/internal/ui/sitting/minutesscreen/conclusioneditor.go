@@ -17,6 +17,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 )
 
 // conclusionForm is the field for writing an item's conclusion. It lists vote results, speakers and notes below the
@@ -81,6 +82,9 @@ func (v *conclusionForm) refresh(notes []minutes.Turn) {
 	conclusion := v.conclusionView.Item.Conclusion
 	changed := v.conflictBanner.RebuildIfChanged(conclusion, func() fyne.CanvasObject {
 		if conclusion.Revision <= v.original.Revision && (conclusion.Text == "" || !v.Draft.IsOutdated()) {
+			if conclusion.HasConflict {
+				return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.merged"), "", nil)
+			}
 			return nil
 		}
 		return widget.NewBanner(
@@ -215,12 +219,47 @@ func (v *conclusionForm) insertSentence(sentence string) {
 }
 
 func (v *conclusionForm) save() {
-	if !v.SubmitText(meeting.MaxConclusion, func(text string) error {
-		return v.Device.Submit(v.meetingID, meeting.RecordConclusion{Item: v.item, Text: text})
-	}) {
+	needsReason := false
+	isAccepted := v.SubmitText(meeting.MaxConclusion, func(string) error {
+		err := v.record("")
+		needsReason = device.ErrorCode(err) == string(meeting.NeedsReason)
+		if needsReason {
+			return nil
+		}
+		return err
+	})
+
+	if needsReason {
+		v.askForReason()
+	} else if !isAccepted {
 		v.scroll.Refresh()
-		return
 	}
-	v.Draft.Discard()
-	v.onSaved()
+}
+
+// record sends the text, and ends the editing unless that is refused.
+func (v *conclusionForm) record(reason string) error {
+	err := v.Device.Submit(v.meetingID, meeting.RecordConclusion{
+		Item:     v.item,
+		Text:     v.Field.Text(),
+		Replaces: v.Draft.Base(),
+		Reason:   reason,
+		Reviewed: v.original.HasConflict,
+	})
+	if err == nil {
+		v.Draft.Discard()
+		v.onSaved()
+	}
+	return err
+}
+
+// askForReason asks a secretary why the approved conclusion changes, and then records it.
+func (v *conclusionForm) askForReason() {
+	var reason shell.TextFieldWithDraft
+	reason.Field = input.NewTextField(i18n.T("conclusion.change_reason"), "")
+	v.Shell.ShowForm(shell.FormDialog{
+		Title:       i18n.T("conclusion.change_approved"),
+		SubmitLabel: i18n.T("common.save"),
+		Submit:      func() bool { return reason.SubmitText(secretariat.MaxCorrectionReason, v.record) },
+		Objects:     []fyne.CanvasObject{reason.Field},
+	})
 }

@@ -153,14 +153,15 @@ func (p *Panel) OpenWholeText(meetingID string, item agenda.ItemRow) {
 func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()) {
 	script, _ := p.service.Script(meetingID, item.ID)
 	field := input.NewTextArea(i18n.T("script.title"), i18n.T("script.hint"), 12)
-	field.SetText(script)
 	field.SetHelp(i18n.T("script.help"))
 	draft := pane.NewDraft(p.drafts, "script/"+meetingID+"/"+string(item.ID), field)
+	draft.Prefill(script)
 
 	save := func() {
+		set := meeting.SetScript{Item: item.ID, Text: field.Text(), Replaces: draft.Base()}
 		if n := utf8.RuneCountInString(field.Text()); n > meeting.MaxScript {
 			field.SetError(i18n.T("script.too_long", meeting.MaxScript, n))
-		} else if err := p.commands.Submit(meetingID, meeting.SetScript{Item: item.ID, Text: field.Text()}); err != nil {
+		} else if err := p.commands.Submit(meetingID, set); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 		} else {
 			draft.Discard()

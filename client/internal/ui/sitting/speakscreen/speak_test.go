@@ -144,7 +144,7 @@ func TestSpeakingNoteStaysInViewAndKeepsItsPosition(t *testing.T) {
 				const line = "Đề nghị bố trí thêm vốn sửa chữa 12 trạm y tế xã."
 				r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.Member, Seconds: 180})
 				w := r.Open(apptest.Member, option)
-				r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, item, strings.Repeat(line+"\n", 20)))
+				r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, item, strings.Repeat(line+"\n", 20), ""))
 				w.Go(presentedPage)
 
 				isNote := func(e uitest.Element) bool {

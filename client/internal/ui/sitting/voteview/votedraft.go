@@ -36,6 +36,7 @@ func (d *SecretaryPanel) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out v
 		(vote == "" || string(stored.Before) == string(before)) {
 		if stored.Form.Settings != nil && slices.Contains(votes.Templates(), stored.Form.Template) {
 			stored.Before = before
+			stored.Form.Replaces = f.Replaces
 			return stored
 		}
 	}
