@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"time"
 
 	"phonghop/shared/domain/entry"
@@ -31,6 +32,9 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 		return nil, err
 	}
 	if err := d.decide(c); err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(d.checkReplacedForm(c), d.checkOfficialDocumentsStand()); err != nil {
 		return nil, err
 	}
 
