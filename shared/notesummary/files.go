@@ -46,6 +46,9 @@ func (s Source) describeFile(item meeting.ItemID, hash string) (out Document) {
 	if name, ok := s.State.AnswerFileName(s.Person, hash); ok && out.Title == "" {
 		out.Title = name
 	}
+	if name, ok := s.State.EntryScanName(s.Person, hash); ok && out.Title == "" {
+		out.Title = name
+	}
 
 	out.IsFile, out.IsReplaced = true, out.Title == ""
 	return out

@@ -15,6 +15,14 @@ const (
 	ExecuteCommand Endpoint[CommandRequest, CommandResponse] = "POST /v1/meetings/{meeting}/commands"
 )
 
+// ListEntries returns what the secretaries have entered for the caller. See [C51].
+const ListEntries Endpoint[None, Entries] = "GET /v1/meetings/{meeting}/entries"
+
+// Entries is the response of ListEntries.
+type Entries struct {
+	Facts []meeting.EnteredFact `json:"facts,omitempty"`
+}
+
 // MaxReceived limits Meetings.Received.
 const MaxReceived = 500
 

@@ -35,6 +35,9 @@ type Meeting struct {
 // InvitationReply is the user's reply to the invitation to a meeting.
 type InvitationReply struct{ Meeting string }
 
+// Entries is what the secretaries have entered for the user in a meeting or a poll.
+type Entries struct{ Meeting string }
+
 // Exports is the downloads of a meeting, or of the user's own data if Meeting is "".
 type Exports struct{ Meeting string }
 
@@ -228,6 +231,7 @@ func (Settings) isRoute()               {}
 func (Help) isRoute()                   {}
 func (Meeting) isRoute()                {}
 func (InvitationReply) isRoute()        {}
+func (Entries) isRoute()                {}
 func (Exports) isRoute()                {}
 func (OfficeExport) isRoute()           {}
 func (Reader) isRoute()                 {}

@@ -68,6 +68,18 @@ func (r *MeetingReader) StateForSecretaryOrChair(ctx context.Context, person mee
 	return state, nil
 }
 
+// Entries returns what the secretaries have entered for a person. It refuses with meeting.NotFound if they may not see the meeting.
+func (r *MeetingReader) Entries(ctx context.Context, person meeting.PersonID, id string) ([]meeting.EnteredFact, error) {
+	s, err := r.actors.committedStateOf(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if !s.MaySeeMeeting(person) {
+		return nil, &meeting.Refusal{Code: meeting.NotFound}
+	}
+	return s.EntriesFor(person), nil
+}
+
 // MainStreamState returns the part of a meeting's state that is in its main stream. It refuses with meeting.NotFound if the person
 // may not read that stream, or if the purpose is not meeting.ForMeeting.
 func (r *MeetingReader) MainStreamState(ctx context.Context, person meeting.PersonID, id string) (meeting.State, error) {

@@ -16,6 +16,7 @@ import (
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/gate"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
@@ -248,7 +249,24 @@ func readableFiles(meetingID string, s meeting.State, who meeting.PersonID) (fil
 		}
 	}
 
-	return append(files, answerFiles(meetingID, s, who, files)...)
+	return slices.Concat(files, answerFiles(meetingID, s, who, files), entryScans(meetingID, s, who))
+}
+
+// entryScans lists the scans of entries that the person may read.
+func entryScans(meetingID string, s meeting.State, who meeting.PersonID) (files []storedFile) {
+	isListed := map[string]bool{}
+	for _, item := range append([]meeting.ItemID{""}, s.Agenda...) {
+		for _, e := range s.Secretariat[item].Entries {
+			hash := e.Scan.Hash
+			if name, ok := s.EntryScanName(who, hash); ok && !isListed[hash] {
+				isListed[hash] = true
+				ref := protocol.FileRef{Meeting: meetingID, Item: official.RouteItem, Hash: hash}
+				files = append(files, storedFile{"entries", fmt.Sprintf("%02d_%s", len(files)+1, nameWithoutExtension(name)), ref})
+			}
+		}
+	}
+
+	return files
 }
 
 // answerFiles lists the files and signed forms of the written opinions that the person may read. It leaves out those

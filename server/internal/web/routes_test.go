@@ -232,6 +232,7 @@ var routeCases = []routeCase{
 	route(protocol.SearchAllMeetings, "H24a", allowAnySignedIn).withQuery("q=open"),
 	route(protocol.GetNoteSummary, "H24b", allowParticipants),
 	route(protocol.ListNotes, "H24b", allowAnySignedIn),
+	route(protocol.ListEntries, "C51", allowParticipants),
 	route(protocol.ListConnectedPeople, "C20", allowChairOrSecretary),
 	route(protocol.GetAttendanceList, "H29", allowChairOrSecretary),
 	route(protocol.GetSeatCards, "H30", allowChairOrSecretary),

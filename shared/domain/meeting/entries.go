@@ -396,6 +396,11 @@ func (s State) EntryScanName(who PersonID, hash string) (name string, ok bool) {
 	return "", false
 }
 
+// AcceptsObjections reports whether people may still object to the entries of an item, or to those of the meeting if item is "".
+func (s State) AcceptsObjections(item ItemID) bool {
+	return !s.areMinutesApproved(item) && !s.IsCancelled()
+}
+
 func (d *decision) objectToEntry(c ObjectToEntry) error {
 	data := d.state.Secretariat[c.Item]
 	key := secretariat.Key{Fact: c.Fact, Subject: c.Subject, Person: d.actor.Person}
@@ -413,7 +418,7 @@ func (d *decision) objectToEntry(c ObjectToEntry) error {
 		return nil
 	case exists:
 		return newRefusal(IDAlreadyUsed, "id")
-	case d.state.areMinutesApproved(c.Item):
+	case !d.state.AcceptsObjections(c.Item):
 		return newRefusal(MinutesApproved, "minutes")
 	case len(own) >= secretariat.MaxObjectionsPerPerson || len(data.Objections) >= secretariat.MaxObjections:
 		return newRefusal(TooMany, "objections")

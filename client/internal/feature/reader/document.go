@@ -45,8 +45,33 @@ type documentLoadResult struct {
 // returns nil, nil. The device notifies its subscribers when the download ends. If the download failed, the next call
 // returns the error, and the call after that starts a new download.
 func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string) (d *Document, err error) {
-	allowed := isKnownFile(svc.device.SessionView(), meetingID, item, hash)
-	return svc.getOrLoadDocument(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, allowed)
+	view := svc.device.SessionView()
+	ref := session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}
+	return svc.getOrLoadDocument(ref, isKnownFile(view, meetingID, item, hash) || svc.isEntryScan(view, ref))
+}
+
+// entryScan is the scan that the server has listed among a person's entries.
+type entryScan struct {
+	person meeting.PersonID
+	ref    session.DocumentRef
+}
+
+// AdmitEntryScan lets Document load the scan of something that was entered for the user, in place of the previous one. Only the
+// secretaries' devices know these files from their streams.
+func (svc *Service) AdmitEntryScan(ref session.DocumentRef) {
+	me := svc.device.SessionView().Me.ID
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	svc.entryScan = entryScan{me, ref}
+}
+
+func (svc *Service) isEntryScan(view session.View, ref session.DocumentRef) bool {
+	s := view.Meetings[ref.Meeting]
+	_, isInStreams := s.EntryScanName(view.Me.ID, ref.Hash)
+
+	svc.mu.Lock()
+	defer svc.mu.Unlock()
+	return isInStreams || (svc.entryScan == entryScan{view.Me.ID, ref} && s.MaySeeMeeting(view.Me.ID))
 }
 
 // isKnownFile reports whether the view offers a file to the user. For a meeting whose documents the user has only

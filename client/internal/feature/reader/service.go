@@ -28,6 +28,7 @@ type Service struct {
 	changes                  *changesLoad               // nil if there is none
 	navigationByMeeting      map[string]*navigationState
 	quarterTurnsByHash       map[string]int // by document hash; nil until loaded
+	entryScan                entryScan
 }
 
 // New creates the service and registers its hooks with d.

@@ -44,6 +44,7 @@ func (h *MeetingHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.ListMeetings, h.listMeetings, httpx.Route{Summary: "List the person's meetings"})
 	httpx.Handle(r, protocol.GetMeeting, h.serveMeetingView, httpx.Route{Summary: "Get the snapshots of a meeting's streams"})
 	httpx.Handle(r, protocol.ExecuteCommand, h.executeCommand, httpx.Route{Summary: "Execute a command"})
+	httpx.Handle(r, protocol.ListEntries, h.listEntries, httpx.Route{Summary: "List what a secretary has entered for the caller"})
 	httpx.Handle(r, protocol.ListConnectedPeople, h.listConnectedPeople, httpx.Route{Summary: "List who is connected to a meeting"})
 }
 
@@ -184,6 +185,11 @@ func (h *MeetingHandler) executeCommand(r httpx.Request, body protocol.CommandRe
 	}
 
 	return protocol.CommandResponse{Positions: res.Positions}, nil
+}
+
+func (h *MeetingHandler) listEntries(r httpx.Request) (out protocol.Entries, err error) {
+	out.Facts, err = h.Registry.Meetings().Entries(r.Context(), r.Caller.Person.ID, r.PathValue("meeting"))
+	return out, err
 }
 
 func (h *MeetingHandler) listConnectedPeople(r httpx.Request) (out protocol.ConnectedPeople, err error) {

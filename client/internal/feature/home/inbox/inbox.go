@@ -21,6 +21,7 @@ import (
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 // Kind is the step that a row asks for.
@@ -39,6 +40,7 @@ var (
 	AnswerPoll        = GiveOpinion
 	ApprovePoll       = Kind{"inbox.approve_poll", icons.MessageSquareText}
 	CorrectPoll       = Kind{"inbox.correct_poll", icons.MessageSquareText}
+	ReadEntries       = Kind{"inbox.read_entries", icons.UserCheck}
 	ReadSchedule      = Kind{"inbox.read_schedule", icons.Clock}
 	ReadItem          = Kind{"inbox.read_item", icons.List}
 	ReadDocument      = Kind{"inbox.read_document", icons.FileText}
@@ -297,6 +299,14 @@ func taskRow(t *tasks.TaskRow) Row {
 }
 
 func (s Sources) updateRows() (out []Row) {
+	for _, list := range [][]protocol.MeetingSummary{s.Meetings.List.Meetings, s.Meetings.List.NonMeetings} {
+		for i := range list {
+			if m := &list[i]; m.HasUnreadEntries {
+				out = append(out, Row{Kind: ReadEntries, Title: m.Title, IsNew: true, Route: route.Entries{Meeting: m.ID}})
+			}
+		}
+	}
+
 	if len(s.Unread) > 0 {
 		out = append(out, Row{
 			Kind:     ReadOfficial,

@@ -17,6 +17,8 @@ type CheckInStatus struct {
 	Since    time.Time
 	// IsUnsent means that the check-in is delayed on this device.
 	IsUnsent bool
+	// IsEntered means that a secretary recorded Presence.
+	IsEntered bool
 }
 
 // NeedsCheckIn reports whether the user can check in and has not done so.
@@ -39,6 +41,7 @@ func (c MeetingContext) checkIn() CheckInStatus {
 		CanCheckIn: asks && !SittingJustEnded(c.State, c.Now),
 		Presence:   last.As,
 		Since:      last.At,
+		IsEntered:  last.By != c.Me && c.State.People[last.By].HasRole(meeting.Secretary),
 		IsUnsent:   HasDelayed(c, func(r meeting.RecordPresence) bool { return len(r.People) == 0 || slices.Contains(r.People, c.Me) }),
 	}
 }

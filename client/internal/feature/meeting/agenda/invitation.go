@@ -15,6 +15,8 @@ type InvitationStatus struct {
 	Answer meeting.RSVP
 	// IsUnsent means that Answer is delayed on this device.
 	IsUnsent bool
+	// IsEntered means that a secretary entered Answer.
+	IsEntered bool
 	// Reminded means that the person has not responded and the secretaries have sent them a reminder.
 	Reminded bool
 	// MustAttendInPerson means that the person may not send a stand-in.
@@ -41,6 +43,7 @@ func (c MeetingContext) invitation() InvitationStatus {
 	}
 
 	out.MustAttendInPerson = out.CanAnswer && !c.State.MayBeRepresented(c.Me, c.View.Roster)
+	out.IsEntered = out.Answer.Reply != "" && out.Answer.By != c.Me
 	out.IsUnsent = HasDelayed(c, func(r meeting.GiveRSVP) bool { return c.IsMe(r.Person) })
 	out.Reminded = out.NeedsAnswer() && c.State.RemindedAt.After(c.State.Rescheduled.At)
 	return out

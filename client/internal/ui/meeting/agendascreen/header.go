@@ -97,6 +97,7 @@ func (v *Page) menu() (out []widget.MenuItem) {
 		})
 	}
 
+	add(!m.IsProjector && !m.IsSecretary && m.Phase != meeting.Draft, icons.UserCheck, "entry.mine", goTo(route.Entries{Meeting: id}))
 	add(v.RollCall.CanRecuse(id), icons.TriangleAlert, "recusal.title", goTo(route.Recusals{Meeting: id}))
 	add(!m.IsProjector && v.desk == nil, icons.Download, "export.title", goTo(route.Exports{Meeting: id}))
 

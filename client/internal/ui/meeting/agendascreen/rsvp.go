@@ -85,6 +85,9 @@ func invitationReplyText(invitation agenda.InvitationStatus) string {
 	if invitation.IsUnsent {
 		return display.JoinWithDots(label, answer.Name, i18n.T("state.will_send"))
 	}
+	if invitation.IsEntered {
+		return display.JoinWithDots(i18n.T("rsvp.entered", label), answer.Name, answer.Position, answer.Reason)
+	}
 	if answer.Reply == meeting.SendsSubstitute {
 		return display.JoinWithDots(i18n.T("rsvp.said_stand_in", answer.Name), answer.Position, answer.Reason)
 	}

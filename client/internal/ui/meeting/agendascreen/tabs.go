@@ -137,6 +137,8 @@ func (v *Page) peopleTab() display.Section {
 		own := invitationReplyText(m.Invitation)
 		if in := m.CheckIn; in.IsUnsent {
 			own = display.JoinWithDots(i18n.T("attendance.title"), i18n.T("state.will_send"))
+		} else if in.Presence == attendance.Present && !in.Since.IsZero() && in.IsEntered {
+			own = i18n.T("attendance.entered", datefmt.Time(in.Since.Local()))
 		} else if in.Presence == attendance.Present && !in.Since.IsZero() {
 			own = i18n.T("attendance.noted", datefmt.Time(in.Since.Local()))
 		}
