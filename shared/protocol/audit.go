@@ -153,9 +153,10 @@ const (
 	// AuditExcerptShown means that the results of a search quoted a document.
 	AuditExcerptShown = "excerpt_shown"
 
-	AuditApproved            = "approved" // an official document or a conclusion
-	AuditSigned              = "signed"   // also sealed
-	AuditScanned             = "scanned"  // the scan of the signed paper was attached
+	AuditApproved            = "approved"         // an official document or a conclusion
+	AuditApprovalEntered     = "approval_entered" // by a secretary, for a chair who approved on paper
+	AuditSigned              = "signed"           // also sealed
+	AuditScanned             = "scanned"          // the scan of the signed paper was attached
 	AuditNumbered            = "numbered"
 	AuditIssued              = "issued"
 	AuditAttendanceCorrected = "attendance_corrected"

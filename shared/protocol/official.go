@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
@@ -16,6 +17,7 @@ const (
 	ConfigureDocument Endpoint[ConfigureOfficial, OfficialStatus] = "PUT /v1/meetings/{meeting}/official/{kind}/settings{?item,key}"
 	SubmitForApproval Endpoint[SubmitOfficial, OfficialStatus]    = "POST /v1/meetings/{meeting}/official/{kind}/submit{?item,key}"
 	ApproveDocument   Endpoint[OfficialFile, OfficialStatus]      = "POST /v1/meetings/{meeting}/official/{kind}/approve{?item,key}"
+	ApproveOnPaper    Endpoint[PaperApproval, OfficialStatus]     = "POST /v1/meetings/{meeting}/official/{kind}/paper-approval{?item,key}"
 	NumberDocument    Endpoint[NumberOfficial, OfficialStatus]    = "POST /v1/meetings/{meeting}/official/{kind}/number{?item,key}"
 	AttachScan        Endpoint[OfficialFile, OfficialStatus]      = "POST /v1/meetings/{meeting}/official/{kind}/scan{?item,key}"
 	IssueDocument     Endpoint[IssueOfficial, OfficialStatus]     = "POST /v1/meetings/{meeting}/official/{kind}/issue{?item,key}"
@@ -137,6 +139,13 @@ type SubmitOfficial struct {
 type OfficialFile struct {
 	Version int    `json:"version"`
 	Hash    string `json:"hash"`
+}
+
+// PaperApproval is the body of POST …/paper-approval. Hash is that of the submitted file, which Approver has read on paper.
+type PaperApproval struct {
+	OfficialFile
+	Approver meeting.PersonID `json:"approver"`
+	Entry    entry.Source     `json:"entry"`
 }
 
 // NumberOfficial is the body of POST …/number.

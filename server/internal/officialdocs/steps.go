@@ -140,18 +140,44 @@ func (s *Service) Approve(ctx context.Context, caller meeting.PersonID, id ID, b
 		return err
 	}
 
+	return s.approve(ctx, o, meeting.ApproveOfficial{Version: body.Version, Hash: body.Hash})
+}
+
+// ApproveOnPaper is like Approve for the secretary who enters a chair's approval of the printed file. She must have uploaded the
+// scan, if there is one. See [C59].
+func (s *Service) ApproveOnPaper(ctx context.Context, caller meeting.PersonID, id ID, body protocol.PaperApproval) error {
+	o, err := s.openAs(ctx, caller, id, AsSecretary)
+	if err != nil {
+		return err
+	}
+	if body.Approver == "" {
+		return refuse(meeting.MayNotApprove, "approver")
+	}
+	if hash := body.Entry.Scan.Hash; hash != "" {
+		if _, err := s.uploadedFile(ctx, caller, hash); err != nil {
+			return err
+		}
+	}
+
+	return s.approve(ctx, o, meeting.ApproveOfficial{
+		Entered:   meeting.Entered{Entry: body.Entry},
+		OnPaperBy: body.Approver,
+		Version:   body.Version,
+		Hash:      body.Hash,
+	})
+}
+
+// approve completes the command with the facts about the current text, and executes it.
+func (s *Service) approve(ctx context.Context, o openedDocument, cmd meeting.ApproveOfficial) error {
 	s.editMu.Lock()
 	defer s.editMu.Unlock()
 
-	return s.Registry.ExecuteTrustedIfUnchanged(ctx, o.Meeting, caller, func() (meeting.Command, error) {
+	return s.Registry.ExecuteTrustedIfUnchanged(ctx, o.Meeting, o.caller, func() (meeting.Command, error) {
 		text, err := s.buildText(ctx, o)
-		return meeting.ApproveOfficial{
-			OfficialRef: o.Ref,
-			Version:     body.Version,
-			Hash:        body.Hash,
-			TextDigest:  text.digest,
-			Concluded:   text.concludedItems(),
-		}, err
+		cmd.OfficialRef = o.Ref
+		cmd.TextDigest = text.digest
+		cmd.Concluded = text.concludedItems()
+		return cmd, err
 	})
 }
 

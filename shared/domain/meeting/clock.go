@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"phonghop/shared/domain/attendance"
+
+	"phonghop/shared/domain/official"
 )
 
 // These events record that the room's clock was in doubt, and what its error turned out to be (SPEC [E15]). The server
@@ -141,6 +143,12 @@ func (s State) shiftBody(e Event, shift func(time.Time) time.Time) Body {
 		for i, at := range b.Handovers {
 			b.Handovers[i] = shift(at)
 		}
+		return b
+	case official.VersionApproved:
+		b.OnPaper.At = shift(b.OnPaper.At)
+		return b
+	case ConsultationSent:
+		b.OnPaper.At = shift(b.OnPaper.At)
 		return b
 	case EntryMade:
 		b.Source.At = shift(b.Source.At)

@@ -32,9 +32,11 @@ type Conclusion struct {
 	// HasConflict is true if Text keeps two writers' versions of a passage, and nobody has reviewed it since.
 	HasConflict bool `json:"has_conflict,omitempty"`
 	// ApprovedAt is when this revision was approved, or zero if it is not approved. ApprovedBy is the chair who
-	// approved it, or on whose behalf a secretary approved it.
+	// approved it. In release 0.1.0, a secretary could do that on the chair's behalf.
 	ApprovedAt time.Time `json:"approved_at,omitzero"`
 	ApprovedBy PersonID  `json:"approved_by,omitempty"`
+	// ApprovalEnteredBy is the secretary who entered that ApprovedBy approved, on paper, a document that prints this revision.
+	ApprovalEnteredBy PersonID `json:"approval_entered_by,omitempty"`
 }
 
 // Commands on an item's conclusion. They are accepted even after the meeting is closed.
@@ -74,7 +76,8 @@ type (
 	}
 	// ConclusionApproved records the chair's approval of the given revision.
 	ConclusionApproved struct {
-		Number int `json:"number"`
+		Number  int  `json:"number"`
+		OnPaper bool `json:"on_paper,omitempty"`
 	}
 )
 
@@ -142,6 +145,9 @@ func (c Content) applyConclusion(e Event) (Content, bool) {
 		it := &c.Conclusions[at]
 		it.ApprovedAt = e.At
 		it.ApprovedBy = cmp.Or(e.For, e.By)
+		if b.OnPaper {
+			it.ApprovalEnteredBy = e.By
+		}
 	}
 
 	return c, true
@@ -223,6 +229,9 @@ func (d *decision) approveConclusion(c ApproveConclusion) error {
 	if err := d.requireChair(c); err != nil {
 		return err
 	}
+	if d.onBehalfOf != "" || !d.state.MayApprove(d.actor.Person, c.Item) {
+		return newRefusal(MayNotApprove, "approver")
+	}
 
 	content := d.state.Contents[c.Item]
 	at := content.revisionIndex(c.Number)
@@ -235,6 +244,6 @@ func (d *decision) approveConclusion(c ApproveConclusion) error {
 		return newRefusal(ChangedSinceRead, "conclusion")
 	}
 
-	d.emit(c.Item, ConclusionApproved{c.Number})
+	d.emit(c.Item, ConclusionApproved{Number: c.Number})
 	return nil
 }

@@ -85,11 +85,12 @@ func TestChairApprovesOnlyCurrentRevision(t *testing.T) { // [C33]
 	wantRefusal(t, w, chair, approve(1), meeting.NotFound)
 	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Một"})
 	wantRefusal(t, w, secretary, approve(1), meeting.NotAllowed)
-	w.mustDo(t, secondSecretary, approve(1)) // the typist may act for the chair
+	wantRefusal(t, w, secondSecretary, approve(1), meeting.MayNotApprove) // although the typist acts for the chair
+	w.mustDo(t, chair, approve(1))
 
 	first, _ := w.state.Contents["alpha"].Conclusion()
 	if !first.ApprovedAt.Equal(w.now) || first.ApprovedBy != chair {
-		t.Errorf("approved for the chair: %+v", first)
+		t.Errorf("approved: %+v", first)
 	}
 
 	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Hai", Reason: "Ghi nhầm"})

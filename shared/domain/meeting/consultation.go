@@ -55,8 +55,11 @@ type Consultation struct {
 	IsSubmitted bool `json:"is_submitted,omitempty"`
 	// ReturnReason is set from a leader's return until the next submission.
 	ReturnReason string `json:"return_reason,omitempty"`
-	// Sent records the leader's approval, which sends the request.
-	Sent official.Action `json:"sent,omitzero"`
+	// Submitted is the latest submission. It is zero for one of release 0.1.0.
+	Submitted official.Action `json:"submitted,omitzero"`
+	// Sent records the approval, which sends the request. If OnPaper is set, that has the leader, and Sent the secretary who entered it.
+	Sent    official.Action `json:"sent,omitzero"`
+	OnPaper official.Action `json:"on_paper,omitzero"`
 	// ReportedIn is the ID of the meeting on whose agenda the result was put last.
 	ReportedIn string `json:"reported_in,omitempty"`
 }
@@ -69,6 +72,9 @@ func (c Consultation) apply(e Event) Consultation {
 	case ConsultationSubmitted:
 		c.Submissions++
 		c.IsSubmitted = true
+		if b.By != "" {
+			c.Submitted = official.Action{By: b.By, At: e.At}
+		}
 		c.ReturnReason = ""
 	case ConsultationReturned:
 		c.IsSubmitted = false
@@ -76,6 +82,7 @@ func (c Consultation) apply(e Event) Consultation {
 	case ConsultationSent:
 		c.IsSubmitted = false
 		c.Sent = e.action()
+		c.OnPaper = b.OnPaper.Action(e.At)
 	case ConsultationReported:
 		c.ReportedIn = b.Meeting
 	}

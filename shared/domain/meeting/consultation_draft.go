@@ -1,9 +1,11 @@
 package meeting
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/text"
 )
@@ -29,7 +31,10 @@ type (
 	}
 	// SendConsultation is a leader's approval. It fixes the members, the rule and the deadline, and opens the votes.
 	SendConsultation struct {
+		Entered
 		Submission int `json:"submission"`
+		// OnPaperBy is the leader who has approved it on paper, if a secretary enters that.
+		OnPaperBy PersonID `json:"on_paper_by,omitempty"`
 	}
 )
 
@@ -41,13 +46,17 @@ type (
 		Workdays int    `json:"workdays"`
 	}
 	// ConsultationSubmitted records that the draft waits for a leader.
-	ConsultationSubmitted struct{}
+	ConsultationSubmitted struct {
+		By PersonID `json:"by,omitempty"`
+	}
 	// ConsultationReturned makes the draft editable again. Reason is empty if a secretary withdrew it.
 	ConsultationReturned struct {
 		Reason string `json:"reason,omitempty"`
 	}
 	// ConsultationSent records the leader's approval.
-	ConsultationSent struct{}
+	ConsultationSent struct {
+		OnPaper official.PaperApproval `json:"on_paper,omitzero"`
+	}
 )
 
 // Kind implements Command or Body.
@@ -213,12 +222,12 @@ func (d *decision) submitConsultation(SubmitConsultation) error {
 		return newRefusal(BodyMembersDiffer, "members")
 	}
 
-	if err := d.checkSubjectAudience(); err != nil {
+	if err := cmp.Or(d.checkSubjectAudience(), d.requireApprover("")); err != nil {
 		return err
 	}
 
 	d.carryRecusals(d.state, d.state.Consultation.Subject.Item)
-	d.emit("", ConsultationSubmitted{})
+	d.emit("", ConsultationSubmitted{By: d.actor.Person})
 	return nil
 }
 
@@ -246,7 +255,7 @@ func (d *decision) returnConsultation(c ReturnConsultation) error {
 func (d *decision) sendConsultation(c SendConsultation) error {
 	s := d.state
 	switch {
-	case !s.People[d.actor.Person].HasRole(Chair):
+	case c.OnPaperBy == "" && !s.People[d.actor.Person].HasRole(Chair), c.OnPaperBy != "" && !s.People[d.actor.Person].HasRole(Secretary):
 		return newRefusal(NotAllowed, c.Kind())
 	case s.Phase != Draft:
 		return nil
@@ -262,7 +271,7 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 		return newRefusal(NotFound, "document")
 	}
 
-	if err := d.checkSubjectAudience(); err != nil {
+	if err := cmp.Or(d.checkApproval("", s.Consultation.Submitted, c.OnPaperBy), d.checkSubjectAudience()); err != nil {
 		return err
 	}
 
@@ -286,7 +295,7 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 	}
 
 	d.emit("", MeetingPublished{s.ItemNumbers()})
-	d.emit("", ConsultationSent{})
+	d.emit("", ConsultationSent{OnPaper: d.paperApproval(c.OnPaperBy)})
 	s.Phase = Published // so that the members may see the item, which the roll requires
 
 	for _, v := range s.ConsultationQuestions() {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/text"
@@ -144,6 +145,8 @@ func (d *decision) checkSource(c Command) error {
 		return newRefusal(Invalid, "entry."+invalidField)
 	case source.Scan.Hash != "" && source.Scan.Hash != hash: // the server checks only one file of a command
 		return newRefusal(Invalid, "entry.scan")
+	case d.actor.Roster.ErasedFiles[source.Scan.Hash]:
+		return newRefusal(NotFound, "hash")
 	case stated.At.IsZero():
 		source.At = time.Time{} // so that a correction of the clock applies to it
 	}
@@ -204,6 +207,10 @@ func (d *decision) factOf(e Event) enteredFact {
 		return about(secretariat.FactCount, string(b.Vote), s.Presiding)
 	case VoteCorrected:
 		return about(secretariat.FactCount, string(b.Vote), s.Presiding)
+	case official.VersionApproved:
+		return about(secretariat.FactApproval, ApprovalSubject(b.Target), b.OnPaper.Approver)
+	case ConsultationSent:
+		return about(secretariat.FactApproval, pollApprovalSubject, b.OnPaper.Approver)
 	case ConclusionRecorded:
 		key := secretariat.Key{Fact: secretariat.FactConclusion, Person: s.Presiding}
 		if !b.Autosaved || s.Secretariat[e.Item].Entry(key).By != e.By {
@@ -290,15 +297,16 @@ func (s State) EntriesFor(who PersonID) (out []EnteredFact) {
 }
 
 // PeopleWithUnreadEntries returns, sorted, the people for whom something was entered or answered since they last read their
-// entries. It is empty during a sitting, when nobody should be disturbed, and once the minutes are approved.
+// entries. It is empty during a sitting, when nobody should be disturbed. Once the minutes are approved, only approvals count.
 func (s State) PeopleWithUnreadEntries() (out []PersonID) {
-	if s.isSittingInProgress() || s.IsCancelled() || s.areMinutesApproved("") {
+	if s.isSittingInProgress() || s.IsCancelled() {
 		return nil
 	}
 
 	readAt := s.Secretariat[""].EntriesReadAt
+	isFinal := s.areMinutesApproved("")
 	s.visitEntries(func(PersonID) bool { return true }, func(f EnteredFact) {
-		if f.ChangedAt.After(readAt[f.Person]) {
+		if f.ChangedAt.After(readAt[f.Person]) && (!isFinal || f.Fact == secretariat.FactApproval) {
 			out = append(out, f.Person)
 		}
 	})
@@ -396,9 +404,9 @@ func (s State) EntryScanName(who PersonID, hash string) (name string, ok bool) {
 	return "", false
 }
 
-// AcceptsObjections reports whether people may still object to the entries of an item, or to those of the meeting if item is "".
-func (s State) AcceptsObjections(item ItemID) bool {
-	return !s.areMinutesApproved(item) && !s.IsCancelled()
+// AcceptsObjections reports whether people may still object to a fact of an item, or of the meeting if item is "".
+func (s State) AcceptsObjections(item ItemID, fact secretariat.Fact) bool {
+	return (fact == secretariat.FactApproval || !s.areMinutesApproved(item)) && !s.IsCancelled()
 }
 
 func (d *decision) objectToEntry(c ObjectToEntry) error {
@@ -418,7 +426,7 @@ func (d *decision) objectToEntry(c ObjectToEntry) error {
 		return nil
 	case exists:
 		return newRefusal(IDAlreadyUsed, "id")
-	case !d.state.AcceptsObjections(c.Item):
+	case !d.state.AcceptsObjections(c.Item, c.Fact):
 		return newRefusal(MinutesApproved, "minutes")
 	case len(own) >= secretariat.MaxObjectionsPerPerson || len(data.Objections) >= secretariat.MaxObjections:
 		return newRefusal(TooMany, "objections")

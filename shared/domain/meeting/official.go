@@ -24,6 +24,7 @@ func (s State) OfficialViewer(who PersonID, ref OfficialRef) official.Viewer {
 			Person:      who,
 			IsSecretary: p.HasRole(Secretary),
 			IsChair:     p.HasRole(Chair),
+			IsApprover:  s.MayApprove(who, s.RestrictedItemOf(ref)),
 			IsMember:    !p.IsGuest(),
 			IsReader:    !p.IsGuest() || ref.Type == official.Invitation,
 		}
@@ -71,7 +72,11 @@ func (s State) NextOfficialStep(who PersonID, ref OfficialRef, now time.Time) of
 		return official.StepNone
 	}
 
-	return doc.NextStep(viewer, now)
+	step := doc.NextStep(viewer, now)
+	if step == official.StepWait && s.awaitsPaperApproval(who, ref) {
+		return official.StepEnterApproval
+	}
+	return step
 }
 
 // VotesStatedIn returns, by item, the announced votes whose outcome stands and that a document states.

@@ -190,9 +190,10 @@ func (s State) EarliestOfficialDate(ref OfficialRef, v official.Version) time.Ti
 		vote = deciding[len(deciding)-1]
 	}
 
+	approvedAt := cmp.Or(v.OnPaper.At, v.Approved.At)
 	replacesIssued := slices.ContainsFunc(s.OfficialDocument(ref).Versions, official.Version.WasIssued)
-	if !ok || replacesIssued || vote.Closed.IsZero() || vote.Closed.After(v.Approved.At) {
-		return v.Approved.At
+	if !ok || replacesIssued || vote.Closed.IsZero() || vote.Closed.After(approvedAt) {
+		return approvedAt
 	}
 
 	return vote.Closed
@@ -232,6 +233,10 @@ func (c IssueOfficial) decide(o officialDecision) error {
 		return o.badState()
 	case len(o.version.MissingSignatures(c.Type)) > 0:
 		return newRefusal(BadState, "signatures")
+	case o.version.NeedsSignedScan():
+		return newRefusal(NeedsSignedScan, "scan")
+	case o.hasObjectionToApproval():
+		return newRefusal(NeedsReview, "objection")
 	case o.state.countUnissuedWithScan(o.version.Scan) > 1:
 		return newRefusal(InUse, "scan")
 	case c.TextDigest != "" && c.TextDigest != o.version.TextDigest:

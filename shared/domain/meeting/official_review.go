@@ -65,7 +65,10 @@ type (
 	// ApproveOfficial approves the file with the given hash. TextDigest is the digest of the document's current text.
 	// If either differs from what was submitted, the command is refused with ChangedSinceRead.
 	ApproveOfficial struct {
+		Entered
 		OfficialRef
+		// OnPaperBy is the chair who has approved the printed file, if a secretary enters that.
+		OnPaperBy        PersonID
 		Version          int
 		Hash, TextDigest string
 		// Concluded lists the items whose current conclusion the file prints in full. These conclusions are approved with it.
@@ -116,7 +119,12 @@ func (CorrectOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecreta
 
 func (SubmitOfficial) isAllowedFor(w official.Viewer) bool { return w.IsSecretary }
 
-func (ApproveOfficial) isAllowedFor(w official.Viewer) bool { return w.IsChair }
+func (c ApproveOfficial) isAllowedFor(w official.Viewer) bool {
+	if c.OnPaperBy != "" {
+		return w.IsSecretary
+	}
+	return w.IsChair
+}
 
 func (c SubmitOfficial) decide(o officialDecision) error {
 	unchanged := o.version.TextDigest == c.TextDigest
@@ -124,7 +132,8 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 	lacksSigner := slices.ContainsFunc(c.Type.SignerRoles(), func(role official.SignerRole) bool {
 		return role != official.Seal && !o.state.isInAudience(c.Signers.Of(role).Person, o.ref)
 	})
-	hasChair := o.state.firstByPrecedence(func(p Participant) bool { return o.state.OfficialViewer(p.Person, o.ref).IsChair }) != ""
+	item := o.state.RestrictedItemOf(o.ref)
+	approverErr := o.requireApprover(item)
 	switch {
 	case o.version.IsFrozen() && unchanged:
 		return nil // a late retry
@@ -132,8 +141,8 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 		return o.badState()
 	case !o.state.AcceptsOfficialSubmission(o.ref):
 		return newRefusal(BadState, string(o.state.Phase))
-	case !hasChair:
-		return newRefusal(NoChair, "audience")
+	case approverErr != nil:
+		return approverErr
 	case err != nil:
 		return err
 	case lacksSigner:
@@ -151,7 +160,8 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 	}
 
 	replacesErasedFile := o.checkNotErased(o.version.File) != nil
-	if o.version.State != official.Submitted || !unchanged || replacesErasedFile {
+	lacksApprover := len(o.state.Approvers(item, o.version.Submitted.By)) == 0
+	if o.version.State != official.Submitted || !unchanged || replacesErasedFile || lacksApprover {
 		o.record(official.VersionSubmitted{
 			Target:     o.target,
 			File:       c.File,
@@ -333,16 +343,18 @@ func (c ApproveOfficial) decide(o officialDecision) error {
 		return newRefusal(ChangedSinceRead, "text")
 	}
 
-	if err := cmp.Or(o.checkNotErased(o.version.File), o.checkNotErased(o.version.Source)); err != nil {
+	approvalErr := o.checkApproval(o.state.RestrictedItemOf(o.ref), o.version.Submitted, c.OnPaperBy)
+	if err := cmp.Or(approvalErr, o.checkNotErased(o.version.File), o.checkNotErased(o.version.Source)); err != nil {
 		return err
 	}
 
+	o.onBehalfOf = c.OnPaperBy
 	for _, item := range o.state.ItemsConcludedIn(o.ref) {
 		if last, n := o.state.Contents[item].Conclusion(); n > 0 && last.ApprovedAt.IsZero() && slices.Contains(c.Concluded, item) {
-			o.emit(item, ConclusionApproved{n})
+			o.emit(item, ConclusionApproved{Number: n, OnPaper: c.OnPaperBy != ""})
 		}
 	}
 
-	o.record(official.VersionApproved{Target: o.target, Hash: c.Hash})
+	o.record(official.VersionApproved{Target: o.target, Hash: c.Hash, OnPaper: o.paperApproval(c.OnPaperBy)})
 	return nil
 }

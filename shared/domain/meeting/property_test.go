@@ -203,6 +203,7 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 }
 
 var refusalCodes = []meeting.Code{
+	meeting.MayNotApprove, meeting.OwnSubmission,
 	meeting.NotAllowed, meeting.NotFound, meeting.BadState, meeting.Invalid, meeting.TooMany,
 	meeting.IDAlreadyUsed, meeting.ChangedSinceRead, meeting.SpeakerListIsClosed, meeting.NeedsReason, meeting.NoChair,
 	meeting.InUse,

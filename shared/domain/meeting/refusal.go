@@ -75,6 +75,14 @@ const (
 	HasProceedings  Code = "has_proceedings"   // the item has notes, a speech, a vote or a conclusion
 )
 
+// Refusal codes of an approval.
+const (
+	MayNotApprove            Code = "may_not_approve"            // see State.MayApprove; a secretary also cannot enter an approval as her own
+	OwnSubmission            Code = "own_submission"             // the approver, or the only possible one, is the person who submits
+	ApprovedBeforeSubmission Code = "approved_before_submission" // the paper is older than the submission
+	NeedsSignedScan          Code = "needs_signed_scan"          // see official.Version.NeedsSignedScan
+)
+
 // Refusal codes of a consultation.
 const (
 	ConsultationIncomplete Code = "consultation_incomplete" // it has no question, no member or no leader

@@ -2,54 +2,77 @@ package meeting
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"phonghop/shared/domain/official"
 	"phonghop/shared/text"
 )
 
-// Vacancy is a role that the minutes of a closed meeting need, and that none of their readers has. A secretary fills it
-// with SetParticipant.
+// Vacancy is a role that somebody must get before the minutes of a closed meeting can be submitted and approved. A secretary fills
+// it with SetParticipant.
 type Vacancy struct {
 	Ref  OfficialRef
 	Role Role // Chair or Secretary
-	// Candidates lists who may get the role, by precedence. All of them are in the audience of the minutes already. A
-	// secretary may become a chair only if there is nobody else.
+	// Candidates lists who may get the role, by precedence. All of them are in the audience of the minutes already, and none is a
+	// secretary.
 	Candidates []Participant
+	// IsSecond is true if there is a secretary, who cannot submit because nobody else may approve.
+	IsSecond bool
 }
 
 // Vacancies lists the vacancies that have a candidate, in the order of OfficialRefs. removed is the set of people who
 // were removed from the roster.
 func (s State) Vacancies(removed map[PersonID]bool) (out []Vacancy) {
 	for _, ref := range s.OfficialRefs() {
-		if (ref.Type != official.Minutes && ref.Type != official.OpinionSummary) || !s.AcceptsOfficialSubmission(ref) {
+		if (ref.Type == official.Minutes || ref.Type == official.OpinionSummary) && s.AcceptsOfficialSubmission(ref) {
+			out = append(out, s.vacanciesOf(ref, removed)...)
+		}
+	}
+	return out
+}
+
+func (s State) vacanciesOf(ref OfficialRef, removed map[PersonID]bool) (out []Vacancy) {
+	var secretaries, approvers []PersonID
+	var candidates, notChairs []Participant
+	for _, p := range slices.SortedStableFunc(maps.Values(s.People), compareByPrecedence) {
+		w := s.OfficialViewer(p.Person, ref)
+		if removed[p.Person] || !w.IsMember {
 			continue
 		}
 
-		var readers []Participant
-		for who, p := range s.People {
-			if !removed[who] && s.OfficialViewer(who, ref).IsMember {
-				readers = append(readers, p)
-			}
+		if w.IsApprover {
+			approvers = append(approvers, p.Person)
+		}
+		if w.IsSecretary {
+			secretaries = append(secretaries, p.Person)
+			continue
 		}
 
-		slices.SortStableFunc(readers, func(a, b Participant) int {
-			return cmp.Or(text.ComparePrecedence(a.Order, b.Order), cmp.Compare(a.Person, b.Person))
-		})
-
-		candidates := slices.DeleteFunc(slices.Clone(readers), func(p Participant) bool { return p.HasRole(Secretary) })
-		if len(candidates) == 0 {
-			candidates = readers
-		}
-
-		for _, role := range []Role{Secretary, Chair} {
-			if len(candidates) > 0 && !slices.ContainsFunc(readers, func(p Participant) bool { return p.HasRole(role) }) {
-				out = append(out, Vacancy{Ref: ref, Role: role, Candidates: candidates})
-			}
+		candidates = append(candidates, p)
+		if !w.IsChair && !p.HasNoAccount {
+			notChairs = append(notChairs, p)
 		}
 	}
 
+	// A chair who became a secretary could leave nobody to approve, or give that power to another secretary.
+	forSecretary := notChairs
+	if len(notChairs) == 0 && len(secretaries) == 0 {
+		forSecretary = slices.DeleteFunc(slices.Clone(candidates), func(p Participant) bool { return p.HasNoAccount })
+	}
+
+	isSoleChair := len(secretaries) == 1 && slices.Equal(secretaries, approvers)
+	if (len(secretaries) == 0 || isSoleChair) && len(forSecretary) > 0 {
+		out = append(out, Vacancy{Ref: ref, Role: Secretary, Candidates: forSecretary, IsSecond: isSoleChair})
+	}
+	if len(approvers) == 0 && len(candidates) > 0 {
+		out = append(out, Vacancy{Ref: ref, Role: Chair, Candidates: candidates})
+	}
 	return out
+}
+
+func compareByPrecedence(a, b Participant) int {
+	return cmp.Or(text.ComparePrecedence(a.Order, b.Order), cmp.Compare(a.Person, b.Person))
 }
 
 // WithRole returns the participant with one more role.

@@ -7,6 +7,15 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
+func TestSecretaryNeverFillsTheVacancyOfAChair(t *testing.T) { // [O2]
+	w := newClosedMeeting(t)
+	actor := meeting.Actor{Person: secretary, RemovedFromRoster: map[meeting.PersonID]bool{viceChair: true, member: true}}
+	promote := meeting.SetParticipant{Participant: w.state.People[secretary].WithRole(meeting.Chair)}
+	if _, err := meeting.Decide(w.state, actor, promote, w.now); refusalCode(err) != meeting.BadState {
+		t.Errorf("error %v, want bad_state", err)
+	}
+}
+
 func TestVacanciesAreFilledAfterClosing(t *testing.T) { // [O2]
 	for name, c := range map[string]struct {
 		removed []meeting.PersonID
@@ -35,13 +44,6 @@ func TestVacanciesAreFilledAfterClosing(t *testing.T) { // [O2]
 			meeting.Secretary,
 			member,
 			[]meeting.PersonID{delegate},
-		},
-		"item with only one reader": {
-			[]meeting.PersonID{viceChair, member},
-			restrictedMinutesRef,
-			meeting.Chair,
-			secretary,
-			[]meeting.PersonID{member, secondSecretary},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

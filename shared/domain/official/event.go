@@ -57,7 +57,8 @@ type (
 	// VersionApproved freezes the file with the given hash.
 	VersionApproved struct {
 		Target
-		Hash string `json:"hash"`
+		Hash    string        `json:"hash"`
+		OnPaper PaperApproval `json:"on_paper,omitzero"`
 	}
 	// VersionSigned appends a digitally signed revision.
 	VersionSigned struct {
@@ -251,6 +252,7 @@ func (v Version) apply(e Event, action Action) Version {
 	case VersionApproved:
 		v.State = Approved
 		v.Approved = action
+		v.OnPaper = e.OnPaper.Action(action.At)
 	case VersionSigned:
 		v.Revisions = append(slices.Clip(v.Revisions), Revision{File: e.File, Signatures: e.Signatures, Action: action})
 	case VersionScanned:

@@ -101,6 +101,20 @@ type Action struct {
 	At time.Time       `json:"at"`
 }
 
+// PaperApproval is part of an event in which a secretary enters an approval on paper. A zero At stands for the time of the event.
+type PaperApproval struct {
+	Approver roster.PersonID `json:"approver"`
+	At       time.Time       `json:"at,omitzero"`
+}
+
+// Action returns who approved and when, given the time of the event. It is zero for the zero PaperApproval.
+func (p PaperApproval) Action(enteredAt time.Time) Action {
+	if p.Approver == "" {
+		return Action{}
+	}
+	return Action{By: p.Approver, At: cmp.Or(p.At, enteredAt)}
+}
+
 // Revision is a file that begins with the bytes of the previous one and adds digital signatures.
 type Revision struct {
 	File       File        `json:"file"`
@@ -161,7 +175,9 @@ type Version struct {
 	Commenters    []roster.PersonID `json:"commenters,omitempty"`
 	// Returned is set from the chair's return until the next submission.
 	Returned Action `json:"returned,omitzero"`
+	// Approved is the step that froze the version. If OnPaper is set, that has the approver, and Approved the secretary who entered it.
 	Approved Action `json:"approved,omitzero"`
+	OnPaper  Action `json:"on_paper,omitzero"`
 	// Subject is Settings.Subject at the time of approval. A correction may change the settings.
 	Subject string `json:"subject,omitempty"`
 	// Revisions holds the digitally signed files, oldest first. Scan is the scan of the signed paper.
@@ -181,6 +197,16 @@ type Version struct {
 
 // IsFrozen reports whether the version has been approved, so that its text can no longer change.
 func (v Version) IsFrozen() bool { return !v.Approved.At.IsZero() }
+
+// NeedsSignedScan reports whether the version was approved on paper, and nothing confirms that yet: it has neither a scan nor a
+// digital signature that its signer has added in person. The signature of the secretary who entered the approval confirms nothing.
+func (v Version) NeedsSignedScan() bool {
+	isSignersOwn := func(r Revision) bool {
+		isInRole := slices.ContainsFunc(r.Signatures, func(s Signature) bool { return s.Role == ChairSigner })
+		return isInRole && r.By == v.Signers.Chair.Person && r.By != v.Approved.By
+	}
+	return v.OnPaper.By != "" && v.Scan.Hash == "" && !slices.ContainsFunc(v.Revisions, isSignersOwn)
+}
 
 // WasIssued reports whether the version is issued or replaced.
 func (v Version) WasIssued() bool { return v.State == Issued || v.State == Replaced }

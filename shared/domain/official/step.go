@@ -25,6 +25,9 @@ const (
 	StepRead    Step = "read"    // it is issued
 )
 
+// StepEnterApproval takes the place of a secretary's StepWait if only people without an account may approve the document.
+const StepEnterApproval Step = "enter_approval"
+
 // NeedsAction reports whether the step asks the person to do something.
 func (s Step) NeedsAction() bool { return s != StepNone && s != StepWait && s != StepRead }
 
@@ -36,6 +39,13 @@ type Viewer struct {
 	// IsSecretary and IsChair are the person's roles in the meeting. IsMember is true for every participant except
 	// guests and projectors. IsReader is true for a participant who reads every issued version, whatever its recipients.
 	IsSecretary, IsChair, IsMember, IsReader bool
+	// IsApprover is true for a chair who has the power of approval; see meeting.State.MayApprove.
+	IsApprover bool
+}
+
+// MayApprove reports whether the viewer may approve a version now. Nobody approves what they have submitted.
+func (w Viewer) MayApprove(v Version) bool {
+	return w.IsApprover && v.State == Submitted && v.Submitted.By != w.Person
 }
 
 // MayRead reports whether the viewer may read the files of a version.
@@ -86,7 +96,7 @@ func (d Document) NextStep(w Viewer, now time.Time) Step {
 	switch {
 	case w.IsSecretary && (v.State == "" || v.State == Draft):
 		return StepSubmit
-	case w.IsChair && v.State == Submitted:
+	case w.MayApprove(v):
 		return StepApprove
 	case w.IsSecretary && v.State == Approved:
 		return v.nextStepOfSecretary(d.Kind, w.IsSigner(v, ChairSigner))
@@ -123,6 +133,8 @@ func (v Version) isSignedOnPaper() bool { return v.Number.Serial > 0 && len(v.Re
 func (v Version) nextStepOfSecretary(kind Kind, signsAsChair bool) Step {
 	missing := v.MissingSignatures(kind)
 	switch {
+	case len(missing) == 0 && v.NeedsSignedScan():
+		return StepScan
 	case len(missing) == 0:
 		return StepIssue
 	case v.isSignedOnPaper():

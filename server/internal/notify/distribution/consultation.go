@@ -22,10 +22,8 @@ func (s Service) consultationRequests(state meeting.State, room roster.State, no
 		r.Occasion = int64(state.Consultation.Submissions)
 		r.expires = now.Add(deliveryPeriod)
 
-		for who, p := range state.People {
-			if p.HasRole(meeting.Chair) {
-				r.people = append(r.people, who)
-			}
+		for _, p := range state.Approvers("", state.Consultation.Submitted.By) {
+			r.people = append(r.people, p.Person)
 		}
 
 		r.subject = s.subject("Trình duyệt phiếu lấy ý kiến", state)

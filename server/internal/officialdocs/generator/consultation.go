@@ -77,9 +77,14 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 		counts += fmt.Sprintf(", trong đó %d phiếu có chữ ký số", signed)
 	}
 
+	approver := s.nameWithHonorific(c.Approver)
+	if c.IsApprovedOnPaper {
+		approver += " (duyệt trên giấy, thư ký ghi lại)"
+	}
+
 	out := []decree30.Block{
 		paragraphPart("sent", fmt.Sprintf("Phiếu lấy ý kiến được gửi qua hệ thống phòng họp không giấy lúc %s. Người duyệt gửi: %s.",
-			s.formatDateTime(c.Sent), s.nameWithHonorific(c.Approver))),
+			s.formatDateTime(c.Sent), approver)),
 	}
 	if name := s.Office.Org.Bodies[c.Body].Name; name != "" {
 		out = append(out, paragraphPart("body", s.terms("Cơ quan có thành viên được lấy ý kiến: ")+name+"."))

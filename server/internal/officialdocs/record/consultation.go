@@ -12,6 +12,9 @@ import (
 
 // Consultation is the record of a request for written opinions. It is zero until the request is sent.
 type Consultation struct {
+	// IsApprovedOnPaper is true if a secretary entered the approval.
+	IsApprovedOnPaper bool
+
 	Note string
 	// Body is the standing body whose members were asked, or empty.
 	Body org.BodyID
@@ -72,15 +75,17 @@ func (b *meetingRecordBuilder) finishConsultation() Consultation {
 		return Consultation{}
 	}
 
+	approver, _ := s.Consultation.Approver()
 	out := Consultation{
-		Note:          s.Consultation.Note,
-		Body:          s.Body,
-		Approver:      h.people[sent.By],
-		Sent:          sent.At,
-		FirstDeadline: h.firstDeadline,
-		Deadline:      s.Ends,
-		Questions:     s.ConsultationQuestions(),
-		People:        h.people,
+		Note:              s.Consultation.Note,
+		Body:              s.Body,
+		Approver:          h.people[approver],
+		IsApprovedOnPaper: approver != sent.By,
+		Sent:              sent.At,
+		FirstDeadline:     h.firstDeadline,
+		Deadline:          s.Ends,
+		Questions:         s.ConsultationQuestions(),
+		People:            h.people,
 	}
 
 	out.Documents = slices.DeleteFunc(

@@ -29,6 +29,8 @@ func (h *OfficialHandler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Submit a document to the chair"})
 	httpx.Handle(r, protocol.ApproveDocument, officialStep(h.Service, officialdocs.AsChair, h.Service.Approve),
 		httpx.Route{Summary: "Approve a document"})
+	httpx.Handle(r, protocol.ApproveOnPaper, officialStep(h.Service, officialdocs.AsSecretary, h.Service.ApproveOnPaper),
+		httpx.Route{Summary: "Enter a chair's approval on paper"})
 	httpx.Handle(r, protocol.NumberDocument, officialStep(h.Service, officialdocs.AsSecretary, h.Service.Number),
 		httpx.Route{Summary: "Number a document"})
 	httpx.Handle(r, protocol.AttachScan, officialStep(h.Service, officialdocs.AsSecretary, h.Service.AttachScan),

@@ -54,6 +54,7 @@ var (
 	SubmitOfficial    = Kind{"inbox.submit_official", icons.FilePenLine}
 	CommentOnOfficial = Kind{"inbox.comment_on_official", icons.FilePenLine}
 	ApproveOfficial   = Kind{"inbox.approve_official", icons.FilePenLine}
+	EnterApproval     = Kind{"inbox.enter_approval", icons.FilePenLine}
 	SignOfficial      = Kind{"inbox.sign_official", icons.FilePenLine}
 	NumberOfficial    = Kind{"inbox.number_official", icons.FilePenLine}
 	SealOfficial      = Kind{"inbox.seal_official", icons.FilePenLine}
@@ -150,7 +151,7 @@ func (s Sources) roleRows() (out []Row) {
 var kindByStep = map[official.Step]Kind{
 	official.StepSubmit: SubmitOfficial, official.StepComment: CommentOnOfficial, official.StepApprove: ApproveOfficial,
 	official.StepSign: SignOfficial, official.StepNumber: NumberOfficial, official.StepSeal: SealOfficial,
-	official.StepScan: ScanOfficial, official.StepIssue: IssueOfficial,
+	official.StepScan: ScanOfficial, official.StepIssue: IssueOfficial, official.StepEnterApproval: EnterApproval,
 }
 
 func (s Sources) officialRows() (out []Row) {

@@ -18,6 +18,8 @@ type Conclusion struct {
 	// ApprovedAt is when the chair approved this text, or zero. ApprovedBy is the chair's name.
 	ApprovedAt time.Time
 	ApprovedBy string
+	// ApprovalEnteredBy is the name of the secretary who entered that the chair approved it on paper, or "".
+	ApprovalEnteredBy string
 }
 
 // Conclusions returns all revisions of an item's conclusion, newest first.
@@ -40,6 +42,8 @@ func (c MeetingContext) conclusion(revision meeting.Conclusion) Conclusion {
 		IsCorrection: revision.Correction,
 		ApprovedAt:   revision.ApprovedAt,
 		ApprovedBy:   c.PersonName(revision.ApprovedBy),
+
+		ApprovalEnteredBy: c.PersonName(revision.ApprovalEnteredBy),
 	}
 }
 

@@ -46,7 +46,7 @@ func (c MeetingContext) Entries(facts []meeting.EnteredFact, translate func(key 
 
 	for _, f := range facts {
 		w := entryWording{MeetingContext: c, fact: f, t: translate}
-		row := EntryRow{EnteredFact: f, ByName: c.PersonName(f.By), CanObject: c.State.AcceptsObjections(f.Item)}
+		row := EntryRow{EnteredFact: f, ByName: c.PersonName(f.By), CanObject: c.State.AcceptsObjections(f.Item, f.Fact)}
 		row.Title, row.Value = w.describe()
 		if f.Item != "" && c.State.Purpose == meeting.ForMeeting {
 			row.Title = joinTexts(" · ", translate("agenda.item", c.State.ItemNumber(f.Item)), row.Title)
@@ -54,6 +54,25 @@ func (c MeetingContext) Entries(facts []meeting.EnteredFact, translate func(key 
 		out.Rows = append(out.Rows, row)
 	}
 
+	return out
+}
+
+// OpenObjection is an objection that waits for a secretary's answer.
+type OpenObjection struct {
+	secretariat.Objection
+	Item meeting.ItemID
+	Name string
+}
+
+// OpenObjections returns those of the items' secretaries' streams, where "" is that of the meeting. Only secretaries have any.
+func (c MeetingContext) OpenObjections(items ...meeting.ItemID) (out []OpenObjection) {
+	for _, item := range items {
+		for _, o := range c.State.Secretariat[item].Objections {
+			if o.Answer == "" {
+				out = append(out, OpenObjection{Objection: o, Item: item, Name: c.PersonName(o.Person)})
+			}
+		}
+	}
 	return out
 }
 
@@ -115,6 +134,12 @@ func (w entryWording) describe() (title, value string) {
 	case secretariat.FactConclusion:
 		conclusion, _ := content.Conclusion()
 		return w.t("conclusion.title"), conclusion.Text
+	case secretariat.FactApproval:
+		value = w.State.Title
+		if v, ok := w.State.ApprovedVersion(f.Item, f.Subject); ok {
+			value = joinTexts(" · ", w.State.OfficialTitle(v), w.t("issuing.version", v.Version.Version))
+		}
+		return w.t("entry.fact_approval", datefmt.Date(f.At.Local())), value
 	case secretariat.FactConsent:
 		return w.t("entry.fact_consent"), f.Text
 	}

@@ -115,7 +115,9 @@ type View struct {
 
 	meeting.Consultation
 	Title, CancelReason, ApproverName string
-	Stage                             meeting.ConsultationStage
+	// SenderName is that of the secretary, if she has entered the approval.
+	SenderName string
+	Stage      meeting.ConsultationStage
 	// MeetingTitle and ItemNumber name the Subject. The title is "" if the user cannot see that meeting, and the number until it is loaded.
 	MeetingTitle, ItemNumber string
 	IsRestricted             bool
@@ -131,6 +133,11 @@ type View struct {
 
 	// HasAnswered is true once the user has an answer that counts. Answer may be loaded a moment later.
 	IsSecretary, IsLeader, IsAsked, HasAnswered bool
+	// MayApprove is true if the user may approve the submitted draft. PaperApprovers lists, for a secretary, the others who may.
+	MayApprove     bool
+	PaperApprovers []meeting.Participant
+	// Objections wait for the user's answer.
+	Objections []agenda.OpenObjection
 	// AcceptsAnswers is true while an answer still counts.
 	AcceptsAnswers bool
 	// Answer and LateAnswer are the user's own; they have no ballots if there is none.
@@ -172,7 +179,9 @@ func BuildView(c agenda.MeetingContext) View {
 	out.Stage = s.ConsultationStage()
 	out.Title = s.Title
 	out.CancelReason = cmp.Or(s.Cancelled.Reason, s.Discarded.Reason)
-	out.ApproverName = c.PersonName(s.Consultation.Sent.By)
+	approver, _ := s.Consultation.Approver()
+	out.ApproverName = c.PersonName(approver)
+	out.SenderName = c.PersonName(s.Consultation.Sent.By)
 	out.Deadline = s.Ends
 	out.Reminded = c.RemindedAt()
 	out.IsRestricted = s.IsRestrictedConsultation()
@@ -184,6 +193,8 @@ func BuildView(c agenda.MeetingContext) View {
 
 	out.IsSecretary = me.HasRole(meeting.Secretary)
 	out.IsLeader = me.HasRole(meeting.Chair)
+	out.Objections = c.OpenObjections("", meeting.ConsultationItem)
+	out.fillApprovers(c)
 
 	// in another stream than Sent
 	hasOpened := slices.ContainsFunc(content.Votes, func(v meeting.Voting) bool { return !v.Opened.IsZero() })
@@ -231,6 +242,20 @@ func BuildView(c agenda.MeetingContext) View {
 	}
 
 	return out
+}
+
+func (v *View) fillApprovers(c agenda.MeetingContext) {
+	if v.Stage != meeting.StageSubmitted {
+		return
+	}
+
+	for _, p := range c.State.Approvers("", v.Submitted.By) {
+		if p.Person == c.Me {
+			v.MayApprove = true
+		} else if v.IsSecretary {
+			v.PaperApprovers = append(v.PaperApprovers, p)
+		}
+	}
 }
 
 func nameSubject(v session.View, subject meeting.Subject) (meetingTitle, itemNumber string) {

@@ -16,6 +16,7 @@ const (
 	ActionRequestComments  Action = "request_comments" // also submits a draft
 	ActionComment          Action = "comment"
 	ActionApprove          Action = "approve"
+	ActionEnterApproval    Action = "enter_approval" // a chair's, on paper
 	ActionReturn           Action = "return"
 	ActionSign             Action = "sign" // in View.SignerRole, with a key on this device
 	ActionDownload         Action = "download"
@@ -46,6 +47,8 @@ var mainActionsByStep = map[official.Step][]Action{
 	official.StepScan:    {ActionAttachScan, ActionDownload},
 	official.StepIssue:   {ActionIssue, ActionAttachScan},
 	official.StepRead:    {ActionDownload},
+
+	official.StepEnterApproval: {ActionEnterApproval, ActionDownload},
 }
 
 // actions splits the allowed actions into those that take the next step and the rest. acceptsSubmission reports whether
@@ -61,6 +64,9 @@ func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 	}
 	if v.Step == official.StepWait && v.Viewer.IsSecretary && v.Number != "" { // the signer may sign the numbered paper instead
 		wanted = []Action{ActionAttachScan, ActionDownload}
+	}
+	if v.Step == official.StepWait && len(v.PaperApprovers) > 0 {
+		wanted = mainActionsByStep[official.StepEnterApproval]
 	}
 	if v.Outdated {
 		wanted = []Action{ActionSubmit, ActionReturn}
@@ -100,7 +106,8 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionSubmit, secretary, !frozen, acceptsSubmission)
 	allow(ActionRequestComments, managesSubmitted || slices.Contains(out, ActionSubmit))
 	allow(ActionComment, v.Viewer.IsMember, !secretary, !chair, !v.CommentsUntil.IsZero())
-	allow(ActionApprove, chair, submitted, !v.Outdated)
+	allow(ActionApprove, v.mayApprove, !v.Outdated)
+	allow(ActionEnterApproval, len(v.PaperApprovers) > 0, !v.Outdated)
 	allow(ActionReturn, chair, submitted)
 	allow(ActionSign, v.SignerRole != "")
 	allow(ActionDownload, v.Hash != "")
@@ -109,8 +116,8 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	awaitsPersonalSignature := approved && len(v.MissingSignatures) > 0 && v.MissingSignatures[0] != official.Seal
 	allow(ActionUploadSigned, v.SignerRole != "" || (secretary && awaitsPersonalSignature))
 	allow(ActionNumber, secretary, approved, v.Ref.Type.IsNumbered(), !sealed)
-	allow(ActionAttachScan, secretary, approved, !needsNumber, v.HasScan || len(v.MissingSignatures) > 0)
-	allow(ActionIssue, secretary, approved, len(v.MissingSignatures) == 0)
+	allow(ActionAttachScan, secretary, approved, !needsNumber, v.HasScan || v.NeedsSignedScan || len(v.MissingSignatures) > 0)
+	allow(ActionIssue, secretary, approved, len(v.MissingSignatures) == 0, !v.NeedsSignedScan)
 	allow(ActionIssueWithoutMail, slices.Contains(out, ActionIssue), v.CanMail)
 	allow(ActionTimestamp, secretary, v.State == official.Issued, v.LacksTimestamp || v.LacksValidationData)
 	allow(ActionDownloadArchival, v.Extension.File.Hash != "")

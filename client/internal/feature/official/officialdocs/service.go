@@ -21,6 +21,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/replica"
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -286,6 +287,12 @@ func (svc *Service) Approve(t Target, done func(error)) {
 	svc.post(step(t, protocol.ApproveDocument, protocol.OfficialFile{Version: t.Version, Hash: t.Hash}), done)
 }
 
+// ApproveOnPaper enters that a chair has approved exactly the file that t names.
+func (svc *Service) ApproveOnPaper(t Target, approver meeting.PersonID, source entry.Source, done func(error)) {
+	file := protocol.OfficialFile{Version: t.Version, Hash: t.Hash}
+	svc.post(step(t, protocol.ApproveOnPaper, protocol.PaperApproval{OfficialFile: file, Approver: approver, Entry: source}), done)
+}
+
 // SetNumber numbers an approved version. A serial of 0 keeps the version's number, or takes the next one from the
 // register. An empty date keeps the version's date, or is today. last is zero unless the view asks for it, or offers to correct it.
 func (svc *Service) SetNumber(t Target, n official.Number, last protocol.LastSerial, done func(error)) {
@@ -359,6 +366,7 @@ var specificCodes = map[meeting.Refusal]string{
 	{Code: meeting.Invalid, What: "date"}:                   "official_date",
 	{Code: meeting.Invalid, What: "until"}:                  "official_deadline",
 	{Code: meeting.Invalid, What: "scan"}:                   "official_not_a_scan",
+	{Code: meeting.NeedsReview, What: "objection"}:          "official_objection",
 	{Code: meeting.InUse, What: "scan"}:                     "official_shared_scan",
 	{Code: meeting.BadState, What: "comments"}:              "official_comments_closed",
 	{Code: meeting.TooMany, What: "comments"}:               "official_too_many_comments",

@@ -22,7 +22,7 @@ func BuildVacancies(c agenda.MeetingContext) (out []Vacancy) {
 	for _, v := range c.State.Vacancies(c.View.Roster.RemovedPersonIDs) {
 		latest := c.State.OfficialDocument(v.Ref).Latest()
 		item := c.State.Items[v.Ref.Item]
-		if v.Role == meeting.Chair && latest.IsFrozen() {
+		if (v.Role == meeting.Chair || v.IsSecond) && latest.IsFrozen() {
 			continue
 		}
 

@@ -84,6 +84,14 @@ type View struct {
 	MissingSignatures           []official.SignerRole
 	Signers                     official.Signers
 	HasScan                     bool
+	// OnPaper is the chair's approval on paper, or zero. Approved is then the secretary's entry. NeedsSignedScan is as in official.Version.
+	OnPaper         Milestone
+	NeedsSignedScan bool
+	// PaperApprovers lists, for a secretary, the others who may approve the submitted version.
+	PaperApprovers []meeting.Participant
+	// Objections are those to the entry of this version's approval.
+	Objections []agenda.OpenObjection
+	mayApprove bool
 	// LacksTimestamp, LacksValidationData and Extension are as in official.Version.
 	LacksTimestamp, LacksValidationData bool
 	Extension                           official.Extension
@@ -255,6 +263,8 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.Viewer = c.State.OfficialViewer(c.Me, ref)
 	out.Approved = milestone(v.Approved)
 	out.Issued = milestone(v.Issued)
+	out.OnPaper = milestone(v.OnPaper)
+	out.fillApproval(c, v)
 
 	if v.State != official.Draft {
 		out.Submitted = milestone(v.Submitted)
@@ -321,10 +331,22 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 
 	out.SignerRole = out.signerRole(v)
 	out.TellersSign = tellersSign(c.State, ref)
-	out.usesPaper = out.TellersSign || slices.ContainsFunc(c.State.Official, hasScan)
+	out.usesPaper = out.TellersSign || v.OnPaper.By != "" || slices.ContainsFunc(c.State.Official, hasScan)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
 
 	return out
+}
+
+func (v *View) fillApproval(c agenda.MeetingContext, version official.Version) {
+	v.NeedsSignedScan = version.NeedsSignedScan()
+	v.mayApprove = v.Viewer.MayApprove(version)
+	if v.Viewer.IsSecretary && version.State == official.Submitted {
+		approvers := c.State.Approvers(c.State.RestrictedItemOf(v.Ref), version.Submitted.By)
+		v.PaperApprovers = slices.DeleteFunc(approvers, func(p meeting.Participant) bool { return p.Person == c.Me })
+	}
+
+	subject := meeting.ApprovalSubject(official.Target{Type: v.Ref.Type, Key: v.Ref.Key, Version: version.Version})
+	v.Objections = slices.DeleteFunc(c.OpenObjections(v.Ref.Item), func(o agenda.OpenObjection) bool { return o.Subject != subject })
 }
 
 func (v *View) markOutdated(isOutdated, acceptsSubmission bool) {

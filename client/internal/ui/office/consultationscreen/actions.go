@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -63,6 +64,8 @@ func (v *page) menu() (out []widget.MenuItem) {
 		v.Shell.Download(protocol.GetBlankAnswerForm.At(v.id), "")
 	})
 
+	add(!c.IsSecretary && c.IsLeader && c.OnPaper.By != "", "entry.mine", icons.UserCheck, func() { v.Shell.Go(route.Entries{Meeting: v.id}) })
+
 	add(managesMembers(c), "consultation.cancel", icons.Trash2, func() {
 		v.askForReason(
 			"consultation.cancel",
@@ -106,10 +109,15 @@ func (v *page) draftButtons() []fyne.CanvasObject {
 	return nil
 }
 
-// approvalButtons returns a leader's buttons for a submitted draft, or nil.
+// approvalButtons returns the buttons with which a submitted draft is approved, or nil.
 func (v *page) approvalButtons() []fyne.CanvasObject {
 	c := v.view
-	if !c.IsLeader || c.Stage != meeting.StageSubmitted || c.IsUnsent {
+	switch {
+	case c.IsUnsent:
+		return nil
+	case !c.MayApprove && len(c.PaperApprovers) > 0:
+		return []fyne.CanvasObject{widget.NewButton(i18n.T("entry.approve_on_paper"), widget.ButtonTinted, v.openPaperApproval)}
+	case !c.MayApprove:
 		return nil
 	}
 
@@ -120,17 +128,23 @@ func (v *page) approvalButtons() []fyne.CanvasObject {
 			})
 		}).WithIcon(icons.Undo2),
 		widget.NewButton(i18n.T("consultation.approve"), widget.ButtonFilled, func() {
-			help := i18n.T("consultation.approve_help", len(c.Members)-len(c.RecusedNames), display.FormatDateTime(c.Deadline))
-			if c.Rule.WithoutBody {
-				help = i18n.Join("\n\n", help, i18n.T("consultation.without_body"))
-			} else if c.LacksMemberList && c.Rule.IsBinding() {
-				help = i18n.Join("\n\n", help, i18n.T("consultation.without_member_list"))
-			}
-			v.confirm("consultation.approve_ask", help, "consultation.approve", func() {
+			v.confirm("consultation.approve_ask", v.approvalHelp(), "consultation.approve", func() {
 				v.send(meeting.SendConsultation{Submission: c.Submissions})
 			})
 		}).WithIcon(icons.Send),
 	}
+}
+
+// approvalHelp says what sending the request does.
+func (v *page) approvalHelp() string {
+	c := v.view
+	help := i18n.T("consultation.approve_help", len(c.Members)-len(c.RecusedNames), display.FormatDateTime(c.Deadline))
+	if c.Rule.WithoutBody {
+		help = i18n.Join("\n\n", help, i18n.T("consultation.without_body"))
+	} else if c.LacksMemberList && c.Rule.IsBinding() {
+		help = i18n.Join("\n\n", help, i18n.T("consultation.without_member_list"))
+	}
+	return help
 }
 
 func (v *page) askForReason(titleKey, labelKey string, maxRunes int, command func(reason string) meeting.Command) {
@@ -196,7 +210,8 @@ func (v *memberPage) Title() string { return v.model.member.Name }
 func (v *memberPage) Model() any {
 	c := v.Consultations.Consultation(v.id)
 	if at := slices.IndexFunc(c.Members, func(m consultations.Member) bool { return m.ID == v.person }); at >= 0 {
-		v.model = memberModel{member: c.Members[at], questions: c.Questions, isSender: v.person == c.Sent.By, canManage: managesMembers(c)}
+		approver, _ := c.Approver()
+		v.model = memberModel{member: c.Members[at], questions: c.Questions, isSender: v.person == approver, canManage: managesMembers(c)}
 	}
 	return v.model
 }

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/entryfields"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/table"
@@ -174,7 +175,7 @@ func (v *page) buildPlaceholder() fyne.CanvasObject {
 }
 
 func (v *page) stageChip() *widget.Chip {
-	return stageChip(v.view.Stage, v.view.IsLeader && v.view.Stage == meeting.StageSubmitted)
+	return stageChip(v.view.Stage, v.view.MayApprove)
 }
 
 // SubjectLink returns a card that names the agenda item to which a consultation belongs, and leads to it. It returns nil if there
@@ -210,7 +211,7 @@ func (v *page) buildHeader() (out []fyne.CanvasObject) {
 		))
 	default:
 		out = append(out, widget.NewText(i18n.T("consultation.deadline", display.FormatDateTime(c.Deadline)), widget.StyleBody),
-			secondaryText(i18n.T("consultation.sent_by", c.ApproverName, display.FormatDateTime(c.Sent.At))))
+			secondaryText(approvalText(c)))
 	}
 
 	if c.Rule.SilenceIsConsent {
@@ -231,8 +232,17 @@ func (v *page) buildHeader() (out []fyne.CanvasObject) {
 	return out
 }
 
+func approvalText(c consultations.View) string {
+	sentAt := display.FormatDateTime(c.Sent.At)
+	if c.OnPaper.By == "" {
+		return i18n.T("consultation.sent_by", c.ApproverName, sentAt)
+	}
+	return i18n.T("entry.approved_on_paper", c.ApproverName, datefmt.Date(c.OnPaper.At.Local()), c.SenderName, sentAt)
+}
+
 func (v *page) buildSecretaryHelp() (out []fyne.CanvasObject) {
 	c := v.view
+	out = entryfields.ObjectionBanners(v.Env, v.id, c.Objections)
 	if c.IsSecretary && c.Stage == meeting.StageOpen {
 		out = append(out, secondaryText(i18n.T("consultation.letter_help")))
 	}
@@ -258,7 +268,7 @@ func (v *page) buildStateBanners() []fyne.CanvasObject {
 		return banner(widget.BannerOffline, "consultation.approval_unsent")
 	case c.IsUnsent:
 		return banner(widget.BannerOffline, "consultation.answer_unsent")
-	case c.Stage == meeting.StageSubmitted && c.IsSecretary && !c.IsLeader:
+	case c.Stage == meeting.StageSubmitted && c.IsSecretary && !c.MayApprove:
 		return banner(widget.BannerInfo, "consultation.submitted_help")
 	case len(c.LateAnswer.Ballots) > 0 && !c.AcceptsAnswers:
 		return banner(widget.BannerError, "consultation.answer_late", display.FormatDateTime(c.LateAnswer.At))

@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/entryfields"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -190,7 +191,7 @@ func (v *document) read(page int) {
 
 // buildNotices returns the banners that the user must see before acting.
 func (v *document) buildNotices() []fyne.CanvasObject {
-	out := v.buildConclusionsBanner()
+	out := append(v.buildConclusionsBanner(), entryfields.ObjectionBanners(v.Env, v.meetingID, v.view.Objections)...)
 	add := func(kind widget.BannerKind, text string) { out = append(out, widget.NewBanner(kind, text, "", nil)) }
 	switch {
 	case v.busyKey != "":
@@ -320,7 +321,7 @@ func (v *document) buildProgress() (out []fyne.CanvasObject) {
 	}
 
 	stage("issuing.stage_submit", !m.Submitted.At.IsZero(), milestoneText(m.Submitted))
-	stage("issuing.stage_approve", !m.Approved.At.IsZero(), milestoneText(m.Approved))
+	stage("issuing.stage_approve", !m.Approved.At.IsZero(), approvalText(m))
 	stage("issuing.stage_sign", len(m.MissingSignatures) == 0, signatureLines(m))
 
 	if m.Ref.Type.IsNumbered() {

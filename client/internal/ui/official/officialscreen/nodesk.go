@@ -13,6 +13,7 @@ import (
 func openEditor(env shell.Env, key documentKey, _ bool) { loadDesk(env, key.meetingID) }
 func (v *document) openIssuingForm()                    { loadDesk(v.Env, v.meetingID) }
 func (v *document) openBlanksForm()                     { loadDesk(v.Env, v.meetingID) }
+func (v *document) openPaperApprovalForm()              { loadDesk(v.Env, v.meetingID) }
 func addOwnText(env shell.Env, meetingID string)        { loadDesk(env, meetingID) }
 func addStatistics(env shell.Env, meetingID string)     { loadDesk(env, meetingID) }
 

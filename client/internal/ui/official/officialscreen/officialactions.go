@@ -38,6 +38,7 @@ var actionButtons = map[officialdocs.Action]actionButton{
 	officialdocs.ActionRequestComments:  {"issuing.request_comments", icons.Users, (*document).requestComments, true},
 	officialdocs.ActionComment:          {"issuing.comment", icons.Pencil, (*document).openCommentForm, false},
 	officialdocs.ActionApprove:          {"issuing.approve", icons.Check, (*document).approve, true},
+	officialdocs.ActionEnterApproval:    {"entry.approve_on_paper", icons.FilePenLine, (*document).openPaperApprovalForm, true},
 	officialdocs.ActionReturn:           {"issuing.return", icons.Undo2, (*document).openReturnForm, false},
 	officialdocs.ActionSign:             {"issuing.sign", icons.KeyRound, (*document).sign, true},
 	officialdocs.ActionDownload:         {"issuing.download", icons.Download, (*document).download, true},
@@ -85,8 +86,16 @@ var signingActions = []officialdocs.Action{officialdocs.ActionSign, officialdocs
 // run takes an action. Before a signature or the seal, it asks if the document states a doubtful result.
 func (v *document) run(a officialdocs.Action) {
 	take := func() { actionButtons[a].run(v) }
+	if slices.Contains(signingActions, a) {
+		v.afterCheckingResults(take)
+	} else {
+		take()
+	}
+}
+
+func (v *document) afterCheckingResults(take func()) {
 	doubts := v.doubtsAboutResults()
-	if doubts == "" || !slices.Contains(signingActions, a) {
+	if doubts == "" {
 		take()
 		return
 	}

@@ -23,6 +23,9 @@ func vacancyText(v officialdocs.Vacancy) string {
 	if v.ItemNumber != "" {
 		name = i18n.JoinWithDots(name, i18n.T("agenda.item", v.ItemNumber))
 	}
+	if v.IsSecond {
+		return i18n.T("issuing.vacancy_second_secretary", name)
+	}
 	return i18n.T(vacancyTextKeys[v.Role].problem, name)
 }
 

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
@@ -44,7 +45,7 @@ func stateChip(r officialdocs.Row) *widget.Chip {
 var stepKeys = map[official.Step]string{
 	official.StepSubmit: "issuing.step_submit", official.StepApprove: "issuing.step_approve", official.StepSign: "issuing.step_sign",
 	official.StepNumber: "issuing.step_number", official.StepSeal: "issuing.step_seal", official.StepScan: "issuing.step_scan",
-	official.StepIssue: "issuing.step_issue",
+	official.StepIssue: "issuing.step_issue", official.StepEnterApproval: "issuing.step_enter_approval",
 }
 
 // stepText returns one line with the user's next step, or with the number of an issued document. It may be empty.
@@ -84,6 +85,10 @@ func stepHelpText(v officialdocs.View) string {
 	switch {
 	case notStarted && !v.Viewer.IsSecretary && v.Viewer.IsChair:
 		return i18n.T("issuing.help_not_submitted")
+	case v.Step == official.StepEnterApproval:
+		return i18n.T("issuing.help_enter_approval")
+	case v.NeedsSignedScan && v.Viewer.IsSecretary && (v.Step == official.StepSign || len(v.MissingSignatures) == 0):
+		return i18n.Refusal(string(meeting.NeedsSignedScan))
 	case v.Step == official.StepSign:
 		return i18n.T(signHelpKey(v))
 	case v.Step == official.StepSeal:
@@ -120,6 +125,14 @@ func milestoneText(m officialdocs.Milestone) string {
 		return ""
 	}
 	return display.JoinWithDots(m.Name, timeText(m.At))
+}
+
+// approvalText is milestoneText for the approval, which a secretary may have entered.
+func approvalText(v officialdocs.View) string {
+	if v.OnPaper.At.IsZero() {
+		return milestoneText(v.Approved)
+	}
+	return i18n.T("entry.approved_on_paper", v.OnPaper.Name, datefmt.Date(v.OnPaper.At.Local()), v.Approved.Name, timeText(v.Approved.At))
 }
 
 var signatureKeyByRole = map[official.SignerRole]string{

@@ -223,7 +223,7 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 
 	switch e := event.Body.(type) {
 	case official.VersionApproved:
-		return step(protocol.AuditApproved, e.Target, e.Hash)
+		return r.withPaperApprover(step(protocol.AuditApproved, e.Target, e.Hash), e.OnPaper.Approver)
 	case official.VersionSigned:
 		var roles []string
 		for _, signature := range e.Signatures {
@@ -237,6 +237,9 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 	case official.VersionIssued:
 		return step(protocol.AuditIssued, e.Target, e.Hash)
 	case meeting.ConclusionApproved:
+		if e.OnPaper {
+			return audit.Entry{} // the entry of the document's approval covers it
+		}
 		return audit.Entry{
 			Action: protocol.AuditApproved,
 			Object: string(event.Item),
@@ -267,4 +270,13 @@ func (r Recorder) audienceEntry(s meeting.State, item meeting.ItemID, restricted
 	}
 
 	return audit.Entry{Action: action, Object: string(item), Title: s.PublicTitle(), Detail: strings.Join(names, ", ")}
+}
+
+// withPaperApprover turns the entry of an approval into that of a secretary who entered it, unless approver is "".
+func (r Recorder) withPaperApprover(e audit.Entry, approver meeting.PersonID) audit.Entry {
+	if approver != "" {
+		e.Action = protocol.AuditApprovalEntered
+		e.Title = r.Log.NameOf(string(approver)) + " · " + e.Title
+	}
+	return e
 }

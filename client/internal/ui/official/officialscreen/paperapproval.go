@@ -1,0 +1,33 @@
+//go:build !no_desk
+
+package officialscreen
+
+import (
+	"phonghop/client/internal/ui/entryfields"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/meeting"
+)
+
+// openPaperApprovalForm enters that a chair has approved the printed file. The form for the number follows, because the paper needs one.
+func (v *document) openPaperApprovalForm() {
+	t := v.view.Target
+	help := i18n.T("issuing.paper_approval_help", timeText(v.view.Submitted.At))
+	if numbers := v.view.UnapprovedItemNumbers(); len(numbers) > 0 {
+		help = i18n.Join("\n\n", help, i18n.T("issuing.approves_conclusions", i18n.Join(", ", numbers...)))
+	}
+
+	form := entryfields.ApprovalForm{
+		Help:        help,
+		SubmitLabel: i18n.T("common.save"),
+		Approvers:   v.view.PaperApprovers,
+		Send: func(approver meeting.PersonID, source entry.Source, done func(error)) {
+			v.Official.ApproveOnPaper(t, approver, source, done)
+		},
+	}
+	if t.Ref.Type.IsNumbered() {
+		form.OnSaved = func() { v.afterCheckingResults(v.openNumberForm) }
+	}
+
+	form.Open(v.Env)
+}

@@ -1,0 +1,116 @@
+package meeting
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/secretariat"
+)
+
+// This file implements rules [C58] and [C59] of the specification: who may approve, and how a secretary enters an approval on paper.
+
+// MayApprove reports whether a person has the power to approve what belongs to an item, or to the whole meeting if item is "".
+// That is a chair who sees it. A chair who is also a secretary has it only if no other such chair is without that role, so a
+// secretary gains nothing by making herself a second chair.
+func (s State) MayApprove(who PersonID, item ItemID) bool {
+	isReadingChair := func(p Participant) bool { return p.HasRole(Chair) && (item == "" || s.MaySeeItem(p.Person, item)) }
+	isOnlyChair := func(p Participant) bool { return !p.HasRole(Secretary) && isReadingChair(p) }
+	p := s.People[who]
+	return isReadingChair(p) && (!p.HasRole(Secretary) || s.firstByPrecedence(isOnlyChair) == "")
+}
+
+// Approvers lists, by precedence, who may approve what submitter has submitted. item is as in MayApprove.
+func (s State) Approvers(item ItemID, submitter PersonID) []Participant {
+	out := slices.DeleteFunc(slices.Collect(maps.Values(s.People)), func(p Participant) bool {
+		return p.Person == submitter || !s.MayApprove(p.Person, item)
+	})
+	slices.SortStableFunc(out, compareByPrecedence)
+	return out
+}
+
+// requireApprover checks that somebody may approve what the actor is submitting.
+func (d *decision) requireApprover(item ItemID) error {
+	switch {
+	case len(d.state.Approvers(item, d.actor.Person)) > 0:
+		return nil
+	case d.state.MayApprove(d.actor.Person, item):
+		return newRefusal(OwnSubmission, "approver")
+	}
+	return newRefusal(NoChair, "audience")
+}
+
+// checkApproval checks the approval of a submission: the actor's own or, unless onPaperBy is "", the one that a secretary enters.
+func (d *decision) checkApproval(item ItemID, submitted official.Action, onPaperBy PersonID) error {
+	approver := cmp.Or(onPaperBy, d.actor.Person)
+	switch {
+	case onPaperBy == d.actor.Person, !d.state.MayApprove(approver, item):
+		return newRefusal(MayNotApprove, "approver")
+	case approver == submitted.By:
+		return newRefusal(OwnSubmission, "approver")
+	case onPaperBy == "":
+		return nil
+	case d.source.Evidence != entry.Paper:
+		return newRefusal(Invalid, "entry.evidence")
+	case !d.source.At.IsZero() && org.DateOf(d.source.At) < org.DateOf(submitted.At):
+		return newRefusal(ApprovedBeforeSubmission, "entry.at")
+	}
+	return nil
+}
+
+// paperApproval returns what an event states about an approval. It is zero if onPaperBy is "".
+func (d *decision) paperApproval(onPaperBy PersonID) official.PaperApproval {
+	if onPaperBy == "" {
+		return official.PaperApproval{}
+	}
+	return official.PaperApproval{Approver: onPaperBy, At: d.source.At}
+}
+
+// pollApprovalSubject is the subject of the entry for a leader's approval of a poll.
+const pollApprovalSubject = "poll"
+
+// ApprovalSubject returns the subject of the entry for the approval of a version.
+func ApprovalSubject(t official.Target) string {
+	return string(t.Type) + "/" + strconv.Itoa(t.Version) + "/" + t.Key
+}
+
+// ApprovedVersion returns the version that an entry of secretariat.FactApproval is about. ok is false for the approval of a poll.
+func (s State) ApprovedVersion(item ItemID, subject string) (v OfficialVersion, ok bool) {
+	kind, rest, _ := strings.Cut(subject, "/")
+	digits, key, _ := strings.Cut(rest, "/")
+	number, _ := strconv.Atoi(digits)
+
+	v.Ref = OfficialRef{Type: official.Kind(kind), Item: item, Key: key}
+	v.Version, ok = s.OfficialDocument(v.Ref).Version(number)
+	return v, ok
+}
+
+// hasObjectionToApproval reports whether the approver's objection to the entry of their approval waits for an answer.
+func (o officialDecision) hasObjectionToApproval() bool {
+	return slices.ContainsFunc(o.state.Secretariat[o.ref.Item].Objections, func(x secretariat.Objection) bool {
+		return x.Fact == secretariat.FactApproval && x.Subject == ApprovalSubject(o.target) && x.Answer == ""
+	})
+}
+
+// awaitsPaperApproval reports whether a submitted document can be approved only on paper, because no approver has an account.
+func (s State) awaitsPaperApproval(who PersonID, ref OfficialRef) bool {
+	v := s.OfficialDocument(ref).Latest()
+	if v.State != official.Submitted || !s.People[who].HasRole(Secretary) {
+		return false
+	}
+
+	approvers := s.Approvers(s.RestrictedItemOf(ref), v.Submitted.By)
+	return len(approvers) > 0 && !slices.ContainsFunc(approvers, func(p Participant) bool { return !p.HasNoAccount })
+}
+
+// Approver returns the leader who approved the poll, and when.
+func (c Consultation) Approver() (PersonID, time.Time) {
+	approval := cmp.Or(c.OnPaper, c.Sent)
+	return approval.By, approval.At
+}
