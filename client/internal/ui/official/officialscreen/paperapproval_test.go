@@ -49,7 +49,7 @@ func TestSecretaryAloneIssuesWhatAChairWithoutAnAccountApproved(t *testing.T) {
 			w.Desktop.Choose(pdfFile("Bản quét", 3))
 			w.Tap(apptest.NextStep(i18n.T("issuing.attach_scan")))
 			w.Tap(apptest.NextStep(i18n.T("issuing.issue")))
-			w.Tap(i18n.T("issuing.issue"))
+			w.Tap(i18n.T("issuing.issue_and_mail"))
 
 			conclusion, _ := r.State().Contents[apptest.ReportItem].Conclusion()
 			apptest.ExpectEqual(r, "the state", document.Latest().State, official.Issued)
