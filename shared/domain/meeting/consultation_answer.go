@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
@@ -16,7 +17,12 @@ import (
 type (
 	// AnswerConsultation gives or replaces the sender's answer to all questions. With Late, an answer that can no
 	// longer be counted is passed to the secretaries instead of being refused.
+	//
+	// A secretary sets Person to enter a member's paper, with its scan in place of File. She may correct that entry. The member's own
+	// answer replaces it, and never the reverse. Whether it is late depends on the time of the entry, not on the date of the paper.
 	AnswerConsultation struct {
+		Entered
+		Person  PersonID               `json:"person,omitempty"`
 		Ballots []poll.Ballot          `json:"ballots"`
 		File    secretariat.AnswerFile `json:"file,omitzero"`
 		Late    bool                   `json:"late,omitempty"`
@@ -112,10 +118,13 @@ func (s State) AnswerDocument(who PersonID) official.Document {
 var AnswerRef = OfficialRef{Type: official.Answer}
 
 func (d *decision) answerConsultation(c AnswerConsultation) error {
-	who := d.actor.Person
+	who := cmp.Or(c.Person, d.actor.Person)
+	isEntered := who != d.actor.Person
 	switch {
 	case d.state.ConsultationStage() == StageCancelled:
 		return newRefusal(ConsultationCancelled, c.Kind())
+	case isEntered && !d.state.MayRead(d.actor.Person, SecretariatStream(ConsultationItem)):
+		return newRefusal(NotAllowed, "person")
 	case !d.state.firstQuestion().Roll.MayVote(who):
 		return newRefusal(NotAllowed, "roll")
 	}
@@ -125,9 +134,19 @@ func (d *decision) answerConsultation(c AnswerConsultation) error {
 		return err
 	}
 
+	if isEntered {
+		answer.Person = who
+		answer.EnteredBy = d.actor.Person
+		d.onBehalfOf = who
+		if err := d.checkPaperAnswer(answer); err != nil {
+			return err
+		}
+	}
+
 	repeats := func(late bool) bool {
-		old, ok := d.state.Inboxes[who].Answers.Find(who, late)
-		return ok && old.File == answer.File && slices.EqualFunc(old.Ballots, answer.Ballots, poll.Ballot.Equal)
+		old, ok := d.earlierAnswer(who, late)
+		isSameSource := old.EnteredBy == answer.EnteredBy && (!isEntered || d.repeatsScanOf(old))
+		return ok && isSameSource && old.File == answer.File && slices.EqualFunc(old.Ballots, answer.Ballots, poll.Ballot.Equal)
 	}
 	switch {
 	case repeats(false), c.Late && repeats(true):
@@ -142,12 +161,58 @@ func (d *decision) answerConsultation(c AnswerConsultation) error {
 	}
 
 	for n, v := range d.state.ConsultationQuestions() {
-		if !v.Voted.Has(who) {
+		if !v.Voted.Has(who) || v.Entered.Has(who) != isEntered {
 			d.emit(ConsultationItem, VoterParticipated{v.ID, who})
 		}
 		d.emitTo(SealedStream(ConsultationItem), BallotSealed{Vote: v.ID, Person: who, Ballot: answer.Ballots[n]})
 	}
 
+	return nil
+}
+
+// earlierAnswer returns a member's stored answer from the stream that the actor's device also has.
+func (d *decision) earlierAnswer(who PersonID, late bool) (secretariat.Answer, bool) {
+	if who == d.actor.Person {
+		return d.state.Inboxes[who].Answers.Find(who, late)
+	}
+	return d.state.Secretariat[ConsultationItem].Answers.Find(who, late)
+}
+
+// repeatsScanOf reports whether the command adds no new scan to the entry of an answer.
+func (d *decision) repeatsScanOf(a secretariat.Answer) bool {
+	return d.source.Scan.Hash == "" || d.source.Scan == d.state.AnswerEntry(a).Scan
+}
+
+// AnswerEntry returns the entry of an answer from paper. It is zero for a member's own answer, and without the secretaries' stream.
+func (s State) AnswerEntry(a secretariat.Answer) entry.Entry {
+	if a.EnteredBy == "" {
+		return entry.Entry{}
+	}
+	return s.Secretariat[ConsultationItem].Entry(secretariat.Key{Fact: secretariat.FactAnswer, Subject: answerSubject(a), Person: a.Person})
+}
+
+func answerSubject(a secretariat.Answer) string {
+	if a.Late {
+		return secretariat.LateAnswer
+	}
+	return ""
+}
+
+func (d *decision) checkPaperAnswer(a secretariat.Answer) error {
+	isOwn := func(late bool) bool {
+		old, ok := d.earlierAnswer(a.Person, late)
+		return ok && old.EnteredBy == ""
+	}
+	switch {
+	case !d.state.People[a.Person].Member:
+		return newRefusal(NotFound, "person")
+	case d.source.Evidence != entry.Paper:
+		return newRefusal(Invalid, "entry.evidence")
+	case a.File.Hash != "":
+		return newRefusal(Invalid, "file")
+	case isOwn(false), a.Late && isOwn(true):
+		return newRefusal(GivenInPerson, "answer")
+	}
 	return nil
 }
 
@@ -198,7 +263,7 @@ func (d *decision) recordAnswer(a secretariat.Answer) {
 func (d *decision) findAnswerToSign() (secretariat.Answer, error) {
 	a, ok := d.state.Inboxes[d.actor.Person].Answers.Find(d.actor.Person, false)
 	switch {
-	case !ok || !d.state.MaySeeMeeting(d.actor.Person):
+	case !ok || a.EnteredBy != "" || !d.state.MaySeeMeeting(d.actor.Person):
 		return a, newRefusal(NotFound, "answer")
 	case d.state.IsCancelled():
 		return a, newRefusal(ConsultationCancelled, "answer")

@@ -193,6 +193,10 @@ func (d *decision) factOf(e Event) enteredFact {
 		if s.Purpose == ForMeeting {
 			return about(secretariat.FactBallot, string(b.Vote), b.Person)
 		}
+	case AnswerRecorded:
+		if e.Stream.Kind == StreamSecretariat {
+			return about(secretariat.FactAnswer, answerSubject(b.Answer), b.Answer.Person)
+		}
 	case SittingStarted:
 		return about(secretariat.FactSitting, strconv.Itoa(len(s.Sittings)+1), b.Presiding)
 	case SittingRecorded:
@@ -373,6 +377,9 @@ func (s State) withFact(f EnteredFact) (_ EnteredFact, stands bool) {
 		v, _ := s.Contents[f.Item].FindVote(VoteID(f.Subject))
 		f.Ballot, _ = s.BallotOf(f.Item, v.ID, f.Person)
 		return f, v.Entered.Has(f.Person)
+	case secretariat.FactAnswer:
+		answer, _ := s.Secretariat[f.Item].Answers.Find(f.Person, f.Subject == secretariat.LateAnswer)
+		return f, answer.EnteredBy != ""
 	case secretariat.FactConclusion:
 		c, _ := s.Contents[f.Item].Conclusion()
 		f.ChangedAt = laterOf(f.ChangedAt, c.At)

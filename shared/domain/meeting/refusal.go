@@ -72,6 +72,7 @@ const (
 	PersonTookNotes Code = "person_took_notes" // the person took notes at such a time
 	NeedsConsent    Code = "needs_consent"     // the command must name the chair who has agreed to it
 	NeedsReview     Code = "needs_review"      // State.Review lists something that must be resolved first
+	GivenInPerson   Code = "given_in_person"   // an entry cannot replace what the person has sent themselves
 	HasProceedings  Code = "has_proceedings"   // the item has notes, a speech, a vote or a conclusion
 )
 

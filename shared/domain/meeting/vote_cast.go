@@ -9,6 +9,7 @@ type (
 	// CastVote casts a non-secret ballot. A secretary may set Person to enter the ballot of someone who votes orally,
 	// and may correct that entry until the vote closes. The voter's own ballot replaces an entry, and never the reverse.
 	CastVote struct {
+		Entered
 		Item   ItemID      `json:"item"`
 		Vote   VoteID      `json:"vote"`
 		Person PersonID    `json:"person,omitempty"`

@@ -20,6 +20,8 @@ type Answer struct {
 	// Late marks an answer that arrived after the end, and is not counted.
 	Late bool       `json:"late,omitempty"`
 	Form AnswerForm `json:"form,omitzero"`
+	// EnteredBy is the secretary who entered the answer from paper, or "" if the member gave it on a device.
+	EnteredBy roster.PersonID `json:"entered_by,omitempty"`
 }
 
 // AnswerFile is an uploaded file that belongs to an answer. The server fills in Pages and Bytes.

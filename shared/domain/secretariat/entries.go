@@ -30,7 +30,11 @@ const (
 	FactTurn       Fact = "turn"       // the note with that ID
 	FactQuestion   Fact = "question"   // the formal question with that ID
 	FactBallot     Fact = "ballot"     // in the vote with that ID
+	FactAnswer     Fact = "answer"     // to a poll: LateAnswer, or no subject for the one that counts
 )
+
+// LateAnswer is the subject of a FactAnswer that is not counted.
+const LateAnswer = "late"
 
 // Key identifies a fact about one person, within the stream of its item or of the meeting.
 type Key struct {

@@ -66,15 +66,22 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	}
 
 	signed := 0
+	onPaper := 0
 	for _, m := range c.Members {
 		if m.Answer.IsSigned() {
 			signed++
+		}
+		if m.Answer.EnteredBy != "" {
+			onPaper++
 		}
 	}
 
 	counts := fmt.Sprintf("Số phiếu gửi đi: %d. Số phiếu nhận được và được tính: %d", len(c.Members), vote.Result.Cast)
 	if signed > 0 {
 		counts += fmt.Sprintf(", trong đó %d phiếu có chữ ký số", signed)
+	}
+	if onPaper > 0 {
+		counts += fmt.Sprintf(". Số phiếu giấy do thư ký nhập: %d", onPaper)
 	}
 
 	approver := s.nameWithHonorific(c.Approver)
@@ -230,6 +237,8 @@ func (s MeetingData) consultedMembersTable() decree30.Table {
 func (s MeetingData) consultedMemberNotes(m record.ConsultedMember) string {
 	var notes []string
 	switch {
+	case m.Answer.EnteredBy != "":
+		notes = append(notes, "thư ký nhập từ phiếu giấy vào thời điểm này")
 	case m.Answer.IsSigned() && m.Answer.Form.Signature.Trusted:
 		notes = append(notes, "ký số")
 	case m.Answer.IsSigned():

@@ -122,6 +122,8 @@ func (w entryWording) describe() (title, value string) {
 		return w.t("entry.fact_question"), value
 	case secretariat.FactBallot:
 		return w.t("entry.fact_ballot"), w.ballot(vote, f.Ballot)
+	case secretariat.FactAnswer:
+		return w.answer()
 	case secretariat.FactSitting:
 		return w.t("entry.fact_sitting", sitting), w.sittingTimes(sitting)
 	case secretariat.FactItem:
@@ -191,6 +193,21 @@ func (w entryWording) ballot(v meeting.Voting, b poll.Ballot) string {
 		}
 	}
 	return joinTexts("\n", append(lines, b.Remark)...)
+}
+
+func (w entryWording) answer() (title, value string) {
+	answer, _ := w.State.Inboxes[w.Me].Answers.Find(w.Me, w.fact.Subject == secretariat.LateAnswer)
+	for n, v := range w.State.ConsultationQuestions() {
+		if n < len(answer.Ballots) {
+			value = joinTexts("\n", value, strconv.Itoa(n+1)+". "+w.ballot(v, answer.Ballots[n]))
+		}
+	}
+
+	title = w.t("entry.fact_answer", datefmt.Date(w.fact.At.Local()))
+	if answer.Late {
+		title = joinTexts(" · ", title, w.t("consultation.late"))
+	}
+	return title, value
 }
 
 func (w entryWording) sittingTimes(number int) string {

@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/replica"
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
@@ -53,7 +54,8 @@ func BuildRegister(v session.View, now time.Time) Register {
 // buildOwnRow is buildRow with what this device knows of the user's answer.
 func buildOwnRow(v session.View, m protocol.MeetingSummary, now time.Time) Row {
 	row := buildRow(m, v.Meetings[m.ID].HasAnswered(v.Me.ID), now)
-	row.IsUnsent = len(v.Outbox) > 0 && agenda.HasUnsent[meeting.AnswerConsultation](agenda.NewMeetingContext(v, m.ID, now), nil)
+	isOwn := func(a meeting.AnswerConsultation) bool { return a.Person == "" }
+	row.IsUnsent = len(v.Outbox) > 0 && agenda.HasUnsent(agenda.NewMeetingContext(v, m.ID, now), isOwn)
 	return row
 }
 
@@ -92,6 +94,8 @@ type Question struct {
 type Opinion struct {
 	Name string
 	poll.Ballot
+	// IsEntered is true if a secretary entered it from paper.
+	IsEntered bool
 }
 
 // Member is a member who is asked.
@@ -105,6 +109,11 @@ type Member struct {
 	RecusalReason string
 	// Answer and LateAnswer are set only for secretaries.
 	Answer, LateAnswer secretariat.Answer
+	// IsEntered is true if a secretary entered the answer that counts. Scans, which only secretaries get, are those of the papers.
+	IsEntered bool
+	Scans     []entry.Scan
+	// CanEnterAnswer is true if the user may enter or correct the member's answer on paper.
+	CanEnterAnswer bool
 }
 
 // View is the view model of one consultation. Only Status and UnavailableErrorCode are set until Loaded is true.
@@ -234,7 +243,7 @@ func BuildView(c agenda.MeetingContext) View {
 		q := Question{Text: v.Plan.Question, Result: v.Result}
 		for _, m := range out.Members {
 			if b, ok := v.Choices.Get(m.ID); ok {
-				q.Opinions = append(q.Opinions, Opinion{m.Name, b})
+				q.Opinions = append(q.Opinions, Opinion{Name: m.Name, Ballot: b, IsEntered: v.Entered.Has(m.ID)})
 			}
 		}
 		out.Questions = append(out.Questions, q)
@@ -281,11 +290,28 @@ func buildMembers(c agenda.MeetingContext) (out []Member) {
 		m.RecusalReason = c.State.Contents[meeting.ConsultationItem].RecusalReason(who)
 		m.Answer, _ = answers.Find(who, false)
 		m.LateAnswer, _ = answers.Find(who, true)
+		m.fillPaperAnswer(c)
 		out = append(out, m)
 	}
 
 	text.SortPeople(out, func(m Member) (int, string, string) { return m.Precedence, m.Name, string(m.ID) })
 	return out
+}
+
+func (m *Member) fillPaperAnswer(c agenda.MeetingContext) {
+	s := c.State
+	m.IsEntered = slices.ContainsFunc(s.ConsultationQuestions(), func(v meeting.Voting) bool { return v.Entered.Has(m.ID) })
+	m.CanEnterAnswer = s.People[c.Me].HasRole(meeting.Secretary) && m.ID != c.Me && s.People[m.ID].Member &&
+		(s.ConsultationStage() == meeting.StageOpen || s.ConsultationStage() == meeting.StageClosed)
+
+	for _, a := range []secretariat.Answer{m.Answer, m.LateAnswer} {
+		if len(a.Ballots) > 0 && a.EnteredBy == "" {
+			m.CanEnterAnswer = false
+		}
+		if scan := s.AnswerEntry(a).Scan; scan.Hash != "" {
+			m.Scans = append(m.Scans, scan)
+		}
+	}
 }
 
 func hasUnsentCommand(c agenda.MeetingContext) bool {

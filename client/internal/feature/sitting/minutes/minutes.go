@@ -387,4 +387,6 @@ func (c meetingContext) entered() meeting.Entered {
 }
 
 // Entered returns the evidence for a command about which the user is not asked. After a sitting, it is that of the sitting's own entry.
-func (svc *Service) Entered(meetingID string) meeting.Entered { return svc.currentContext(meetingID).entered() }
+func (svc *Service) Entered(meetingID string) meeting.Entered {
+	return svc.currentContext(meetingID).entered()
+}

@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -64,7 +65,8 @@ func (v *page) menu() (out []widget.MenuItem) {
 		v.Shell.Download(protocol.GetBlankAnswerForm.At(v.id), "")
 	})
 
-	add(!c.IsSecretary && c.IsLeader && c.OnPaper.By != "", "entry.mine", icons.UserCheck, func() { v.Shell.Go(route.Entries{Meeting: v.id}) })
+	hasEntries := (c.IsLeader && c.OnPaper.By != "") || c.Answer.EnteredBy != "" || c.LateAnswer.EnteredBy != ""
+	add(hasEntries, "entry.mine", icons.UserCheck, func() { v.Shell.Go(route.Entries{Meeting: v.id}) })
 
 	add(managesMembers(c), "consultation.cancel", icons.Trash2, func() {
 		v.askForReason(
@@ -227,6 +229,11 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 	if len(objects) == 0 {
 		objects = append(objects, secondaryText(i18n.T("consultation.not_answered")))
 	}
+	for _, scan := range m.Scans {
+		file := route.File{Title: scan.Name, Ref: session.DocumentRef{Meeting: v.id, Item: official.RouteItem, Hash: scan.Hash}}
+		card := widget.CardData{Badge: widget.Badge{Icon: icons.ScanText}, Title: scan.Name, ShowChevron: true}
+		objects = append(objects, widget.NewCard(card, func() { v.Shell.Go(file) }))
+	}
 	if m.HasLeft {
 		note := widget.NewText(i18n.T("consultation.left"), widget.StyleStrong)
 		objects = slices.Insert(objects, 0, fyne.CanvasObject(note))
@@ -240,6 +247,10 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.rejoin"), widget.ButtonTinted, v.rejoin))
 	default:
 		objects = append(objects, secondaryText(i18n.T("desk.not_in_roster")))
+	}
+
+	if m.CanEnterAnswer {
+		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.enter_answer"), widget.ButtonFilled, v.openPaperAnswer))
 	}
 
 	return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))

@@ -253,7 +253,7 @@ func (v *page) buildOwnAnswers() []fyne.CanvasObject {
 	switch {
 	case c.AcceptsAnswers && len(c.Answer.Ballots) > 0:
 		buttons := widget.NewWrappingRow(theme.Gap, button("consultation.change_answer", icons.Pencil, edit))
-		if signscreen.CanSign(v.Env) && !c.Answer.IsSigned() {
+		if signscreen.CanSign(v.Env) && !c.Answer.IsSigned() && c.Answer.EnteredBy == "" {
 			sign := button("consultation.sign", icons.KeyRound, v.sign)
 			sign.SetEnabled(!c.IsUnsent && c.Status.ConnState == session.ConnLive)
 			buttons.Add(sign)
@@ -289,6 +289,9 @@ func buildAnswer(env shell.Env, id string, questions []consultations.Question, a
 	}
 
 	out := []fyne.CanvasObject{heading(i18n.T(titleKey, display.FormatDateTime(answer.At)))}
+	if answer.EnteredBy != "" {
+		out = append(out, secondaryText(i18n.T("consultation.entered")))
+	}
 	for n, q := range questions {
 		out = append(out, widget.NewPanel(widget.Column(
 			8,

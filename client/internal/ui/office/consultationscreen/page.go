@@ -272,6 +272,8 @@ func (v *page) buildStateBanners() []fyne.CanvasObject {
 		return banner(widget.BannerInfo, "consultation.submitted_help")
 	case len(c.LateAnswer.Ballots) > 0 && !c.AcceptsAnswers:
 		return banner(widget.BannerError, "consultation.answer_late", display.FormatDateTime(c.LateAnswer.At))
+	case c.Answer.EnteredBy != "":
+		return banner(widget.BannerInfo, "consultation.answer_entered", display.FormatDateTime(c.Answer.At))
 	case len(c.Answer.Ballots) > 0:
 		return banner(widget.BannerSuccess, "consultation.answer_received", display.FormatDateTime(c.Answer.At))
 	case c.IsAsked && c.AcceptsAnswers && !c.Reminded.IsZero():
@@ -327,6 +329,9 @@ func (v *page) buildQuestions() []fyne.CanvasObject {
 		}
 
 		for _, o := range q.Opinions {
+			if o.IsEntered {
+				o.Name = display.JoinWithDots(o.Name, i18n.T("consultation.entered"))
+			}
 			objects = append(objects, ballotText(o.Name, o.Ballot))
 		}
 
@@ -392,7 +397,7 @@ func (v *page) buildMemberTable() fyne.CanvasObject {
 
 // answerOpener returns the function that opens a member's panel, or nil if that has neither answers nor actions.
 func (v *page) answerOpener(m consultations.Member) func() {
-	if len(m.Answer.Ballots)+len(m.LateAnswer.Ballots) == 0 && !managesMembers(v.view) {
+	if len(m.Answer.Ballots)+len(m.LateAnswer.Ballots) == 0 && !managesMembers(v.view) && !m.CanEnterAnswer {
 		return nil
 	}
 	return func() { v.Shell.Push(&memberPage{Env: v.Env, id: v.id, person: m.ID, scroll: pane.NewScroll()}) }
@@ -414,7 +419,8 @@ func (v *page) memberChips(m consultations.Member) (chips []*widget.Chip) {
 		}
 	}
 
-	add(m.HasAnswered, "consultation.answered", widget.ChipPositive)
+	add(m.HasAnswered && !m.IsEntered, "consultation.answered", widget.ChipPositive)
+	add(m.IsEntered, "consultation.entered", widget.ChipPositive)
 	add(
 		!m.HasAnswered && !m.HasLeft && !v.view.Sent.At.IsZero() && len(m.LateAnswer.Ballots) == 0,
 		"consultation.not_answered",
