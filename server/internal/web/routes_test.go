@@ -232,6 +232,7 @@ var routeCases = []routeCase{
 	route(protocol.SearchAllMeetings, "H24a", allowAnySignedIn).withQuery("q=open"),
 	route(protocol.GetNoteSummary, "H24b", allowParticipants),
 	route(protocol.ListNotes, "H24b", allowAnySignedIn),
+	route(protocol.ListEntries, "C51", allowParticipants),
 	route(protocol.ListConnectedPeople, "C20", allowChairOrSecretary),
 	route(protocol.GetAttendanceList, "H29", allowChairOrSecretary),
 	route(protocol.GetSeatCards, "H30", allowChairOrSecretary),
@@ -243,6 +244,7 @@ var routeCases = []routeCase{
 	route(protocol.GetDraftPage, "O18", allowSecretaryOnly),
 	route(protocol.ConfigureDocument, "O14", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.SubmitForApproval, "O5", allowSecretaryOnly).withBody("no JSON"),
+	route(protocol.ApproveOnPaper, "C59", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.ApproveDocument, "O5", allowIfBoth(allowParticipants, allowOnly(protocol.CodeNotAllowed, servertest.Chair))).
 		withBody("no JSON"),
 	route(protocol.NumberDocument, "O6", allowSecretaryOnly).withBody("no JSON"),

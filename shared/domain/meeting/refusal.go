@@ -72,7 +72,16 @@ const (
 	PersonTookNotes Code = "person_took_notes" // the person took notes at such a time
 	NeedsConsent    Code = "needs_consent"     // the command must name the chair who has agreed to it
 	NeedsReview     Code = "needs_review"      // State.Review lists something that must be resolved first
+	GivenInPerson   Code = "given_in_person"   // an entry cannot replace what the person has sent themselves
 	HasProceedings  Code = "has_proceedings"   // the item has notes, a speech, a vote or a conclusion
+)
+
+// Refusal codes of an approval.
+const (
+	MayNotApprove            Code = "may_not_approve"            // see State.MayApprove; a secretary also cannot enter an approval as her own
+	OwnSubmission            Code = "own_submission"             // the approver, or the only possible one, is the person who submits
+	ApprovedBeforeSubmission Code = "approved_before_submission" // the paper is older than the submission
+	NeedsSignedScan          Code = "needs_signed_scan"          // see official.Version.NeedsSignedScan
 )
 
 // Refusal codes of a consultation.

@@ -66,9 +66,13 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	}
 
 	signed := 0
+	onPaper := 0
 	for _, m := range c.Members {
 		if m.Answer.IsSigned() {
 			signed++
+		}
+		if m.Answer.EnteredBy != "" {
+			onPaper++
 		}
 	}
 
@@ -76,10 +80,18 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	if signed > 0 {
 		counts += fmt.Sprintf(", trong đó %d phiếu có chữ ký số", signed)
 	}
+	if onPaper > 0 {
+		counts += fmt.Sprintf(". Số phiếu giấy do thư ký nhập: %d", onPaper)
+	}
+
+	approver := s.nameWithHonorific(c.Approver)
+	if c.IsApprovedOnPaper {
+		approver += " (duyệt trên giấy, thư ký ghi lại)"
+	}
 
 	out := []decree30.Block{
 		paragraphPart("sent", fmt.Sprintf("Phiếu lấy ý kiến được gửi qua hệ thống phòng họp không giấy lúc %s. Người duyệt gửi: %s.",
-			s.formatDateTime(c.Sent), s.nameWithHonorific(c.Approver))),
+			s.formatDateTime(c.Sent), approver)),
 	}
 	if name := s.Office.Org.Bodies[c.Body].Name; name != "" {
 		out = append(out, paragraphPart("body", s.terms("Cơ quan có thành viên được lấy ý kiến: ")+name+"."))
@@ -225,6 +237,8 @@ func (s MeetingData) consultedMembersTable() decree30.Table {
 func (s MeetingData) consultedMemberNotes(m record.ConsultedMember) string {
 	var notes []string
 	switch {
+	case m.Answer.EnteredBy != "":
+		notes = append(notes, "thư ký nhập từ phiếu giấy vào thời điểm này")
 	case m.Answer.IsSigned() && m.Answer.Form.Signature.Trusted:
 		notes = append(notes, "ký số")
 	case m.Answer.IsSigned():

@@ -21,6 +21,7 @@ import (
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 // Kind is the step that a row asks for.
@@ -39,6 +40,7 @@ var (
 	AnswerPoll        = GiveOpinion
 	ApprovePoll       = Kind{"inbox.approve_poll", icons.MessageSquareText}
 	CorrectPoll       = Kind{"inbox.correct_poll", icons.MessageSquareText}
+	ReadEntries       = Kind{"inbox.read_entries", icons.UserCheck}
 	ReadSchedule      = Kind{"inbox.read_schedule", icons.Clock}
 	ReadItem          = Kind{"inbox.read_item", icons.List}
 	ReadDocument      = Kind{"inbox.read_document", icons.FileText}
@@ -52,6 +54,7 @@ var (
 	SubmitOfficial    = Kind{"inbox.submit_official", icons.FilePenLine}
 	CommentOnOfficial = Kind{"inbox.comment_on_official", icons.FilePenLine}
 	ApproveOfficial   = Kind{"inbox.approve_official", icons.FilePenLine}
+	EnterApproval     = Kind{"inbox.enter_approval", icons.FilePenLine}
 	SignOfficial      = Kind{"inbox.sign_official", icons.FilePenLine}
 	NumberOfficial    = Kind{"inbox.number_official", icons.FilePenLine}
 	SealOfficial      = Kind{"inbox.seal_official", icons.FilePenLine}
@@ -148,7 +151,7 @@ func (s Sources) roleRows() (out []Row) {
 var kindByStep = map[official.Step]Kind{
 	official.StepSubmit: SubmitOfficial, official.StepComment: CommentOnOfficial, official.StepApprove: ApproveOfficial,
 	official.StepSign: SignOfficial, official.StepNumber: NumberOfficial, official.StepSeal: SealOfficial,
-	official.StepScan: ScanOfficial, official.StepIssue: IssueOfficial,
+	official.StepScan: ScanOfficial, official.StepIssue: IssueOfficial, official.StepEnterApproval: EnterApproval,
 }
 
 func (s Sources) officialRows() (out []Row) {
@@ -297,6 +300,14 @@ func taskRow(t *tasks.TaskRow) Row {
 }
 
 func (s Sources) updateRows() (out []Row) {
+	for _, list := range [][]protocol.MeetingSummary{s.Meetings.List.Meetings, s.Meetings.List.NonMeetings} {
+		for i := range list {
+			if m := &list[i]; m.HasUnreadEntries {
+				out = append(out, Row{Kind: ReadEntries, Title: m.Title, IsNew: true, Route: route.Entries{Meeting: m.ID}})
+			}
+		}
+	}
+
 	if len(s.Unread) > 0 {
 		out = append(out, Row{
 			Kind:     ReadOfficial,

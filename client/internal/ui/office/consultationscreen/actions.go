@@ -8,6 +8,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/office/consultations"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -15,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
@@ -63,6 +65,9 @@ func (v *page) menu() (out []widget.MenuItem) {
 		v.Shell.Download(protocol.GetBlankAnswerForm.At(v.id), "")
 	})
 
+	hasEntries := (c.IsLeader && c.OnPaper.By != "") || c.Answer.EnteredBy != "" || c.LateAnswer.EnteredBy != ""
+	add(hasEntries, "entry.mine", icons.UserCheck, func() { v.Shell.Go(route.Entries{Meeting: v.id}) })
+
 	add(managesMembers(c), "consultation.cancel", icons.Trash2, func() {
 		v.askForReason(
 			"consultation.cancel",
@@ -106,10 +111,15 @@ func (v *page) draftButtons() []fyne.CanvasObject {
 	return nil
 }
 
-// approvalButtons returns a leader's buttons for a submitted draft, or nil.
+// approvalButtons returns the buttons with which a submitted draft is approved, or nil.
 func (v *page) approvalButtons() []fyne.CanvasObject {
 	c := v.view
-	if !c.IsLeader || c.Stage != meeting.StageSubmitted || c.IsUnsent {
+	switch {
+	case c.IsUnsent:
+		return nil
+	case !c.MayApprove && len(c.PaperApprovers) > 0:
+		return []fyne.CanvasObject{widget.NewButton(i18n.T("entry.approve_on_paper"), widget.ButtonTinted, v.openPaperApproval)}
+	case !c.MayApprove:
 		return nil
 	}
 
@@ -120,17 +130,23 @@ func (v *page) approvalButtons() []fyne.CanvasObject {
 			})
 		}).WithIcon(icons.Undo2),
 		widget.NewButton(i18n.T("consultation.approve"), widget.ButtonFilled, func() {
-			help := i18n.T("consultation.approve_help", len(c.Members)-len(c.RecusedNames), display.FormatDateTime(c.Deadline))
-			if c.Rule.WithoutBody {
-				help = i18n.Join("\n\n", help, i18n.T("consultation.without_body"))
-			} else if c.LacksMemberList && c.Rule.IsBinding() {
-				help = i18n.Join("\n\n", help, i18n.T("consultation.without_member_list"))
-			}
-			v.confirm("consultation.approve_ask", help, "consultation.approve", func() {
+			v.confirm("consultation.approve_ask", v.approvalHelp(), "consultation.approve", func() {
 				v.send(meeting.SendConsultation{Submission: c.Submissions})
 			})
 		}).WithIcon(icons.Send),
 	}
+}
+
+// approvalHelp says what sending the request does.
+func (v *page) approvalHelp() string {
+	c := v.view
+	help := i18n.T("consultation.approve_help", len(c.Members)-len(c.RecusedNames), display.FormatDateTime(c.Deadline))
+	if c.Rule.WithoutBody {
+		help = i18n.Join("\n\n", help, i18n.T("consultation.without_body"))
+	} else if c.LacksMemberList && c.Rule.IsBinding() {
+		help = i18n.Join("\n\n", help, i18n.T("consultation.without_member_list"))
+	}
+	return help
 }
 
 func (v *page) askForReason(titleKey, labelKey string, maxRunes int, command func(reason string) meeting.Command) {
@@ -196,7 +212,8 @@ func (v *memberPage) Title() string { return v.model.member.Name }
 func (v *memberPage) Model() any {
 	c := v.Consultations.Consultation(v.id)
 	if at := slices.IndexFunc(c.Members, func(m consultations.Member) bool { return m.ID == v.person }); at >= 0 {
-		v.model = memberModel{member: c.Members[at], questions: c.Questions, isSender: v.person == c.Sent.By, canManage: managesMembers(c)}
+		approver, _ := c.Approver()
+		v.model = memberModel{member: c.Members[at], questions: c.Questions, isSender: v.person == approver, canManage: managesMembers(c)}
 	}
 	return v.model
 }
@@ -212,6 +229,11 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 	if len(objects) == 0 {
 		objects = append(objects, secondaryText(i18n.T("consultation.not_answered")))
 	}
+	for _, scan := range m.Scans {
+		file := route.File{Title: scan.Name, Ref: session.DocumentRef{Meeting: v.id, Item: official.RouteItem, Hash: scan.Hash}}
+		card := widget.CardData{Badge: widget.Badge{Icon: icons.ScanText}, Title: scan.Name, ShowChevron: true}
+		objects = append(objects, widget.NewCard(card, func() { v.Shell.Go(file) }))
+	}
 	if m.HasLeft {
 		note := widget.NewText(i18n.T("consultation.left"), widget.StyleStrong)
 		objects = slices.Insert(objects, 0, fyne.CanvasObject(note))
@@ -225,6 +247,10 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.rejoin"), widget.ButtonTinted, v.rejoin))
 	default:
 		objects = append(objects, secondaryText(i18n.T("desk.not_in_roster")))
+	}
+
+	if m.CanEnterAnswer {
+		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.enter_answer"), widget.ButtonFilled, v.openPaperAnswer))
 	}
 
 	return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))
