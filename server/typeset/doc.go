@@ -51,6 +51,8 @@ type Doc struct {
 	pendingHeadings []measuredBlock // drawn together with the next block
 	deferredBlock   measuredBlock   // the last block, not yet drawn; it follows pendingHeadings
 	anchors         Anchors
+	nextName        string // see NameNext
+	places          map[string]Place
 	err             error
 	signatureMoved  bool // see SignatureMoved
 }

@@ -242,6 +242,7 @@ func (d *Doc) Section(text string, level int) {
 // queueHeading stores a heading and the space below it without drawing them. They are drawn with the next content, so
 // that a page never ends with a heading.
 func (d *Doc) queueHeading(level int, below float64, p ParagraphStyle, lines ...string) {
+	p = d.withNextName(p)
 	d.drawDeferredBlock()
 	height := below
 	for _, line := range lines {

@@ -110,6 +110,8 @@ type ParagraphStyle struct {
 	Indent float64 // of the first line
 	Hang   float64 // left indent of all lines
 	After  float64 // space below; 0 means 2.2 (6 pt)
+
+	name string // see Doc.NameNext
 }
 
 const (
@@ -124,6 +126,7 @@ func (d *Doc) Text(text string) { d.Paragraph(text, ParagraphStyle{Indent: bodyI
 // Paragraph writes text in style p, across as many pages as needed.
 func (d *Doc) Paragraph(text string, p ParagraphStyle) {
 	const maxWholeLines, heldLines = 4, 2 // of a longer paragraph, only the last lines move with a signature
+	p = d.withNextName(p)
 	d.drawDeferredBlock()
 	p = d.withParagraphDefaults(p)
 	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.ContentWidth())
@@ -151,6 +154,7 @@ func (d *Doc) drawLines(lines [][]word, from, to int, p ParagraphStyle) {
 			needed = lh * float64(min(2, len(lines)))
 		}
 		d.EnsureSpace(needed)
+		d.recordPlace(p.name)
 		d.drawLine(lines[i], d.LeftMargin()+indent, d.ContentWidth()-indent, p, i == len(lines)-1)
 		d.y += lh
 	}

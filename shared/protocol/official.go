@@ -174,7 +174,18 @@ type DraftPage struct {
 	Pages int `json:"pages"` // of the whole text
 	// Image is a PNG or JPEG file. It is empty for a page beyond the last.
 	Image []byte `json:"image,omitempty"`
+	// Places has the paragraphs and headings of a generated body on all pages, by passage ID.
+	Places map[string]PassagePlace `json:"places,omitempty"`
 }
+
+// PassagePlace is where a passage begins. Top runs from 0 at the top of the page to PlaceScale at its bottom.
+type PassagePlace struct {
+	Page int `json:"page"` // 1-based
+	Top  int `json:"top"`
+}
+
+// PlaceScale is the height of a page in the unit of PassagePlace.Top.
+const PlaceScale = 1000
 
 // AllYears is the value of the parameter "year" that asks for the whole register.
 const AllYears = "all"

@@ -57,6 +57,8 @@ type Passage struct {
 	ETag string `json:"etag"`
 	// CanAppend is true if text can be added after the passage.
 	CanAppend bool `json:"can_append,omitempty"`
+	// Conclusion is the item whose conclusion the passage is a paragraph of, or "". Such a passage cannot be edited.
+	Conclusion string `json:"conclusion,omitempty"`
 	// By and At record the last edit. They are omitted for unedited text.
 	By string    `json:"by,omitempty"`
 	At time.Time `json:"at,omitzero"`

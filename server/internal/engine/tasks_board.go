@@ -115,38 +115,10 @@ func (t *Tasks) OfMeeting(ctx context.Context, id string) ([]task.Task, error) {
 	return DecodeTasks(rows)
 }
 
-// AssignedAtMeeting lists the top-level tasks from a meeting as they were at the given time, without those that had been
-// withdrawn. A zero time means now. It checks no permissions.
-func (t *Tasks) AssignedAtMeeting(ctx context.Context, id string, at time.Time) (out []task.Task, err error) {
+// AssignedAtMeeting lists the top-level tasks from a meeting that are not withdrawn. It checks no permissions.
+func (t *Tasks) AssignedAtMeeting(ctx context.Context, id string) ([]task.Task, error) {
 	all, err := t.OfMeeting(ctx, id)
-	if err != nil {
-		return nil, err
-	}
-
-	for _, found := range all {
-		if found.Parent == "" && !at.IsZero() && found.UpdatedAt.After(at) {
-			if found, err = t.rootTaskAt(ctx, found.ID, at); err != nil {
-				return nil, err
-			}
-		}
-		if found.ID != "" && found.Parent == "" && found.State != task.Withdrawn {
-			out = append(out, found)
-		}
-	}
-
-	return out, nil
-}
-
-// rootTaskAt replays a top-level task up to the given time. It returns the zero Task if it was assigned later.
-func (t *Tasks) rootTaskAt(ctx context.Context, id task.ID, at time.Time) (task.Task, error) {
-	name := rootTaskStreamPrefix + string(id)
-	saved, err := t.log.Load(ctx, name, noSnapshots)
-	replay := taskModel.replayer(name)
-	for i := 0; i < len(saved.Entries) && err == nil && !saved.Entries[i].At.After(at); i++ {
-		err = replay.Apply(saved.Entries[i])
-	}
-	found, _ := replay.current().Task(id)
-	return found, err
+	return slices.DeleteFunc(all, func(found task.Task) bool { return found.Parent != "" || found.State == task.Withdrawn }), err
 }
 
 // IsRestricted reports whether a task comes from a restricted item, or from an item that cannot be loaded.

@@ -80,13 +80,6 @@ func (s *Service) loadDraft(ctx context.Context, caller meeting.PersonID, id ID)
 	out.data.Issuing = s.issuingOf(state, issued)
 	out.data.IsForApproval = true
 
-	if ref.Type == official.Notice { // what happens to a task after the approval does not change the notice
-		approved := state.OfficialDocument(ref).Latest().Approved.At
-		if out.data.Tasks, err = s.Registry.Tasks().AssignedAtMeeting(ctx, id.Meeting, approved); err != nil {
-			return out, err
-		}
-	}
-
 	if out.Document, err = out.generate(); errors.Is(err, generator.ErrNotHeld) {
 		err = refuse(meeting.BadState, string(state.Phase))
 	}

@@ -76,12 +76,13 @@ func (s *Service) buildDraftText(doc requestedDraft, edits passageEdits) protoco
 	people := s.Registry.Roster().State().People
 	remaining := maps.Clone(edits)
 
-	addPassage := func(id string, style decree30.PassageKind, source string) {
+	addPassage := func(id string, style decree30.PassageKind, source, conclusion string) {
 		p := protocol.Passage{
-			ID:        id,
-			Style:     string(style),
-			Text:      source,
-			CanAppend: style.InBody() && !strings.HasSuffix(id, protocol.AppendedPassageID("")),
+			ID:         id,
+			Style:      string(style),
+			Text:       source,
+			CanAppend:  style.InBody() && conclusion == "" && !strings.HasSuffix(id, protocol.AppendedPassageID("")),
+			Conclusion: conclusion,
 		}
 		if edit, changed := remaining[id]; changed {
 			p.Text = edit.Text
@@ -96,10 +97,10 @@ func (s *Service) buildDraftText(doc requestedDraft, edits passageEdits) protoco
 		out.Passages = append(out.Passages, p)
 	}
 
-	for _, passage := range doc.Passages() {
-		addPassage(passage.ID, passage.Kind, passage.Text)
+	for _, passage := range doc.passagesToEdit() {
+		addPassage(passage.ID, passage.Kind, passage.Text, passage.Conclusion)
 		if appendedID := protocol.AppendedPassageID(passage.ID); remaining[appendedID].Text != "" {
-			addPassage(appendedID, decree30.KindText, "")
+			addPassage(appendedID, decree30.KindText, "", passage.Conclusion)
 		}
 	}
 
@@ -211,6 +212,8 @@ func (s *Service) applyEdit(doc requestedDraft, edits passageEdits, change proto
 		return edits, nil // already applied
 	case decree30.PassageKind(p.Style).IsRecorded():
 		return nil, invalid("id")
+	case p.Conclusion != "" && !change.Undo && (old.EditedAt.IsZero() || old.Text != body):
+		return nil, invalid("id") // the conclusion itself is changed instead; an edit of 0.1.0 can only be kept or undone
 	case change.ETag != p.ETag:
 		return nil, refuse(meeting.ChangedSinceRead, "passage")
 	case p.Style == string(decree30.KindTable) && !change.Undo && body != "":

@@ -7,7 +7,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"time"
 
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/gate"
@@ -200,7 +199,7 @@ func (s *Service) addDraftFacts(ctx context.Context, o openedDocument, status *p
 
 // omittedAssignees returns the value of protocol.OfficialStatus.OmittedAssignees for a meeting's main notice.
 func (s *Service) omittedAssignees(ctx context.Context, o openedDocument) (names []string, err error) {
-	tasks, err := s.Registry.Tasks().AssignedAtMeeting(ctx, o.Meeting, time.Time{})
+	tasks, err := s.Registry.Tasks().AssignedAtMeeting(ctx, o.Meeting)
 	draft := meeting.OfficialVersion{Ref: o.Ref, Version: official.Version{Issuing: *s.issuingOf(o.state, o.Ref)}}
 	addressees := o.state.OfficialAddressees(draft, s.Registry.Roster().State(), s.Now())
 	for _, t := range tasks {

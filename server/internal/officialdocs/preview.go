@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"phonghop/server/internal/admission"
+	"phonghop/server/typeset"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -30,30 +31,36 @@ func (s *Service) DraftPage(ctx context.Context, caller meeting.PersonID, id ID,
 	}
 	defer ticket.Close()
 
-	pdf, err := s.draftPDF(ctx, text)
+	pdf, places, err := s.draftPDF(ctx, text)
 	if err != nil {
 		return out, err
 	}
 
 	img, pages, err := s.Documents.Preview(ctx, pdf, page, width)
-	return protocol.DraftPage{Pages: pages, Image: img.Data}, err
+	out = protocol.DraftPage{Pages: pages, Image: img.Data, Places: map[string]protocol.PassagePlace{}}
+	for id, place := range places {
+		out.Places[id] = protocol.PassagePlace{Page: place.Page, Top: int(place.Top * protocol.PlaceScale)}
+	}
+
+	return out, err
 }
 
 // draftPDF returns the own or adopted file, or else the generated text. It refuses a confidential file, because its pages
 // would have no watermark.
-func (s *Service) draftPDF(ctx context.Context, t officialText) ([]byte, error) {
+func (s *Service) draftPDF(ctx context.Context, t officialText) ([]byte, map[string]typeset.Place, error) {
 	if t.source.Hash != "" {
-		return s.ownTextPDF(ctx, t)
+		pdf, err := s.ownTextPDF(ctx, t)
+		return pdf, nil, err
 	}
 
 	t, err := s.withStatistics(ctx, t)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
 	var out bytes.Buffer
-	_, err = t.PDFForSigning(&out)
-	return out.Bytes(), err
+	places, err := t.PDFForPreview(&out)
+	return out.Bytes(), places, err
 }
 
 func (s *Service) ownTextPDF(ctx context.Context, t officialText) ([]byte, error) {

@@ -101,6 +101,9 @@ func (s *Service) Submit(ctx context.Context, caller meeting.PersonID, id ID, bo
 	if text.hasUnreviewedEdits {
 		return refuse(protocol.CodeUnreviewedEdits, "text")
 	}
+	if err := s.checkDeadlines(ctx, o, text); err != nil {
+		return err
+	}
 
 	latest := o.document.Latest()
 	cmd := meeting.SubmitOfficial{

@@ -4,9 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/json"
 	"slices"
 	"strings"
 
@@ -70,9 +67,7 @@ func (s *Service) buildText(ctx context.Context, o openedDocument) (out official
 		}
 	}
 
-	encoded, err := json.Marshal([]any{draft.Passages(), out.Passages(), out.signers(), out.data.Issuing, out.history.Settings})
-	sum := sha256.Sum256(encoded)
-	out.digest = hex.EncodeToString(sum[:])
+	out.digest, err = s.digestOf(ctx, draft, out)
 	return out, err
 }
 

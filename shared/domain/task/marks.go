@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// IsMark reports whether the task marks a sentence of its item's conclusion (SPEC [C60]).
+// IsMark reports whether the task marks a sentence of its item's conclusion (SPEC [Z10]).
 func (t Task) IsMark() bool { return t.Source.Conclusion > 0 && t.Parent == "" && t.State != Withdrawn }
 
 // Candidates returns the people whom a sentence about an item can name as assignees. For a restricted item, those are only

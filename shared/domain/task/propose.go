@@ -3,7 +3,6 @@ package task
 import (
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -353,17 +352,6 @@ func endsSentence(runes []rune, i int) bool {
 	return isOrdinaryWord || isYearOrAcronym || strings.ContainsRune(word, '/')
 }
 
-// DescriptionNamesParties reports whether the description gives the work to exactly the task's assignee and helpers, by their
-// names or units.
-func (t Task) DescriptionNamesParties() bool {
-	var people []roster.Person
-	for i, p := range append([]Party{t.Assignee}, t.Helpers...) {
-		people = append(people, roster.Person{ID: PersonID(strconv.Itoa(i)), Name: p.Name, Unit: p.Unit, Order: i + 1})
-	}
-	found := ProposeFromConclusion(t.Description, people, "")
-	return len(found) == 1 && found[0].Assignee == people[0].ID && len(found[0].Helpers) == len(t.Helpers)
-}
-
 // DescriptionNamesFormerAssignee reports whether the task was reassigned but its description still names the former assignee.
 func (t Task) DescriptionNamesFormerAssignee() bool {
 	if len(t.FormerAssignees) == 0 {
@@ -371,17 +359,4 @@ func (t Task) DescriptionNamesFormerAssignee() bool {
 	}
 	found := ProposeFromConclusion(t.Description, []roster.Person{{ID: "0", Name: t.Assignee.Name, Unit: t.Assignee.Unit, Order: 1}}, "")
 	return len(found) > 0 && found[0].Assignee == "" && !strings.HasSuffix(assignmentToAName.FindString(found[0].Description), "các ")
-}
-
-// DescriptionStatesDue reports whether the deadline in the description is the task's due date.
-func (t Task) DescriptionStatesDue() bool {
-	return t.Due != "" && ParseDueDate(t.Description, t.Due) == t.Due
-}
-
-// IsStatedIn reports whether a conclusion contains the task's description, ignoring white space and its final punctuation.
-func (t Task) IsStatedIn(conclusion string) bool {
-	return strings.Contains(
-		strings.Join(strings.Fields(conclusion), " "),
-		strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;"),
-	)
 }

@@ -172,6 +172,7 @@ type Task struct {
 	Question     RequestToAssigner `json:"question,omitzero"`
 	Extension    RequestToAssigner `json:"extension,omitzero"`
 	Reassignment RequestToAssigner `json:"reassignment,omitzero"`
+	// Nothing reads the next two fields any more, but stored Shown events have them.
 	// RewordedSinceReassignment is true if the task was reassigned, and then reworded to follow a revised conclusion.
 	RewordedSinceReassignment bool `json:"reworded_since_reassignment,omitempty"`
 	// DueChanged is true if a due date was replaced or removed after the assignment.

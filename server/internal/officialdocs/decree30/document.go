@@ -54,6 +54,8 @@ type Text struct {
 	Runs []Run
 	// Center centres the paragraph, without an indent.
 	Center bool
+	// Conclusion is the ID of the agenda item whose conclusion the paragraph is part of, or "". It is not printed.
+	Conclusion string
 }
 
 // plain returns the paragraph's text without formatting.

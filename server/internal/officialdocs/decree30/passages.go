@@ -45,6 +45,8 @@ type Passage struct {
 	Kind PassageKind
 	// Text has one line per paragraph.
 	Text string
+	// Conclusion is as in Text.
+	Conclusion string `json:"-"` // not part of a digest
 }
 
 // InBody reports whether this kind of passage is in the body, where text can be added after it.
@@ -67,6 +69,14 @@ func (a PassageKind) IsRecorded() bool {
 type blockWithPassageID struct {
 	id string
 	Block
+	// origin is the ID that the passage had before WithEdits, or "".
+	origin string
+}
+
+// editedBlock is a block of the result of WithEdits, with the ID of the passage that it comes from.
+type editedBlock struct {
+	Block
+	origin string
 }
 
 // flattenBlockGroups replaces each BlockGroup with the blocks that it contains, and gives each block a passage ID. The "in"
@@ -79,6 +89,11 @@ func flattenBlockGroups(in string, all []Block) (out []blockWithPassageID) {
 			continue
 		}
 
+		edited, isEdited := b.(editedBlock)
+		if isEdited {
+			b = edited.Block
+		}
+
 		name := string(kindOf(b))
 		if t, ok := b.(Text); ok && len(t.Runs) > 1 && t.Runs[0].Bold {
 			if fact, is := strings.CutSuffix(t.Runs[0].Text, ": "); is {
@@ -86,7 +101,7 @@ func flattenBlockGroups(in string, all []Block) (out []blockWithPassageID) {
 			}
 		}
 
-		out = append(out, blockWithPassageID{fmt.Sprintf("%s%s.%d", in, name, count[name]), b})
+		out = append(out, blockWithPassageID{fmt.Sprintf("%s%s.%d", in, name, count[name]), b, edited.origin})
 		count[name]++
 	}
 
@@ -202,7 +217,8 @@ func (p Document) Passages() []Passage {
 		if kind := kindOf(b.Block); kind != KindBlank {
 			content = strings.Join(plainLines(b.Block), "\n")
 		}
-		out = append(out, Passage{ID: b.id, Kind: kindOf(b.Block), Text: content})
+		paragraph, _ := b.Block.(Text)
+		out = append(out, Passage{ID: b.id, Kind: kindOf(b.Block), Text: content, Conclusion: paragraph.Conclusion})
 	}
 
 	for _, s := range after {
@@ -224,13 +240,20 @@ func (p Document) WithEdits(words map[string]string) Document {
 	}
 
 	var body []Block
+	add := func(origin string, blocks ...Block) {
+		for _, b := range blocks {
+			body = append(body, editedBlock{b, origin})
+		}
+	}
+
 	for _, b := range flattenBlockGroups("", p.Body) {
 		if content, changed := words[b.id]; changed {
-			body = append(body, replaceText(b.Block, content)...)
+			add(b.id, replaceText(b.Block, content)...)
 		} else {
-			body = append(body, b.Block)
+			add(b.id, b.Block)
 		}
-		body = append(body, Paragraphs(words[protocol.AppendedPassageID(b.id)])...)
+		appended := protocol.AppendedPassageID(b.id)
+		add(appended, Paragraphs(words[appended])...)
 	}
 
 	p.Body = body
@@ -245,7 +268,7 @@ func replaceText(b Block, content string) (out []Block) {
 		case Heading:
 			out = append(out, Heading{content, b.Level})
 		case Text:
-			out = append(out, Text{reuseRunStyles(b.Runs, content), b.Center})
+			out = append(out, Text{Runs: reuseRunStyles(b.Runs, content), Center: b.Center})
 			b.Runs = b.Runs[len(b.Runs)-1:] // only the first line keeps the leading runs
 		default:
 			out = append(out, Paragraph(content))

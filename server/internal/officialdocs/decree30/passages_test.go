@@ -45,7 +45,7 @@ func TestPassageIDsAreStable(t *testing.T) {
 		t.Errorf("%q, want %q", got, want)
 	}
 
-	p.Body[1] = BlockGroup{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, BlockGroup{ID: "vote u", Blocks: vote.Blocks}, vote}}
+	p.blocks()[1] = BlockGroup{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, BlockGroup{ID: "vote u", Blocks: vote.Blocks}, vote}}
 	for _, id := range want {
 		if !slices.Contains(passageIDs(p), id) {
 			t.Errorf("%s has another name behind another vote", id)
@@ -94,7 +94,7 @@ func TestWithEdits(t *testing.T) {
 		}
 	}
 
-	if got := now.Body[1].(Text).Runs; len(got) != 2 || !got[0].Bold || got[1].Bold {
+	if got := now.blocks()[1].(Text).Runs; len(got) != 2 || !got[0].Bold || got[1].Bold {
 		t.Errorf("the fact is in the type %+v", got)
 	}
 	if got := p.Passages(); !slices.Equal(got, from) {

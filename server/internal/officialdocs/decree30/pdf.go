@@ -25,6 +25,14 @@ func (p Document) PDFForSigning(w io.Writer) (typeset.Anchors, error) {
 	return d.Anchors(), d.Write(w)
 }
 
+// PDFForPreview writes what PDFForSigning does. For a result of WithEdits, it returns where the paragraphs and headings of the body
+// begin, by passage ID.
+func (p Document) PDFForPreview(w io.Writer) (map[string]typeset.Place, error) {
+	p.Head.Draft = false
+	d := p.layOut(true)
+	return d.Places(), d.Write(w)
+}
+
 // layOut avoids a last page that holds little but the signatures, if the decree's smallest font size and line spacing
 // save that page.
 func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
@@ -69,8 +77,11 @@ func (p Document) draw(options typeset.Options, leaveBlanks bool) *typeset.Doc {
 		d.Title(typeset.Sanitize(p.Kind), sanitizeAll(p.Subject)...)
 	}
 
-	for _, b := range p.blocks() {
-		drawBlock(d, b)
+	for _, b := range flattenBlockGroups("", p.Body) {
+		if kind := kindOf(b.Block); kind != KindTable && kind != KindBlank {
+			d.NameNext(b.origin)
+		}
+		drawBlock(d, b.Block)
 	}
 
 	p.drawSignatures(d)

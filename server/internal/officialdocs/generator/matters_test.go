@@ -5,13 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
-	"phonghop/shared/domain/task"
 )
 
 // planOfKind returns an election of two among three candidates, or else a vote on the draft.
@@ -145,30 +143,18 @@ func TestDocumentsStateTheOutcomeOfAMatter(t *testing.T) {
 	})
 }
 
-func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
+func TestNoticeGivesAConclusionToTheAudienceOfItsItem(t *testing.T) {
 	s := newCommune(t).open(sevenMembers...)
 	s.conclude("fee", "Kết luận kín.", true)
+	s.conclude("road", "Lập dự toán.", true)
 	s.mustExecute(secretary, meeting.SetAudience{ID: "fee", Restricted: true, Audience: sevenMembers})
 
 	data := s.data()
-	for item, text := range map[meeting.ItemID]string{"fee": "Việc kín", "road": "Lập dự toán.", "": "Việc chung"} {
-		data.Tasks = append(data.Tasks, task.Task{
-			ID:          "t" + task.ID(item),
-			Description: text,
-			Due:         "2026-12-15",
-			Source:      task.Source{Item: item},
-			Assignee:    task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"},
-			Helpers:     []task.Party{{Name: "Trần Thị An"}},
-		})
-	}
-
 	itemByText := map[string]meeting.ItemID{
 		"(nội dung 1 của chương trình)": "fee",
 		"Kết luận kín":                  "fee",
-		"Việc kín":                      "fee",
-		"Việc chung":                    "",
 		"1. Đường liên thôn":            "",
-		"- Lập dự toán. Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Trần Thị An. Thời hạn: ngày 15/12/2026.": "",
+		"Lập dự toán.":                  "",
 	}
 
 	for _, data.Item = range []meeting.ItemID{"", "fee"} {
@@ -184,46 +170,10 @@ func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
 	}
 }
 
-func TestNoticeRepeatsATaskOnlyIfItSaysMoreThanTheConclusion(t *testing.T) {
-	const order = "Giao Phòng Kinh tế chủ trì, phối hợp với Công an xã lập dự toán, hoàn thành trước ngày 15/12."
-	economy := task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"}
-	police := task.Party{Name: "Trần Thị An", Unit: "Công an xã"}
-	for _, c := range []struct {
-		lead, helper          task.Party
-		due, conclusion, want string
-	}{
-		{economy, police, "2026-12-15", "Thống nhất.\n" + order, ""},
-		{economy, police, "2026-12-15", "Thống nhất.", "- " + order},
-		{economy, police, "2026-12-20", order, "- " + order + " Thời hạn: ngày 20/12/2026."},
-		{police, economy, "2026-12-15", order, "- " + order + " Chủ trì: Công an xã (Trần Thị An). Phối hợp: Phòng Kinh tế (Lê Văn D.)."},
-		{economy, task.Party{Name: "Vũ Hà"}, "2026-12-15", order, "- " + order + " Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Vũ Hà."},
-	} {
-		data := MeetingData{Tasks: []task.Task{{Description: order, Assignee: c.lead, Helpers: []task.Party{c.helper}, Due: c.due}}}
-		_, got, _ := strings.Cut(plainText(decree30.Document{Body: data.taskBlocks("", c.conclusion)}), " được giao:")
-		got = strings.TrimSpace(got)
-		if got != c.want {
-			t.Errorf("got %q, want %q", got, c.want)
-		}
-	}
-}
-
-func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
-	changed := task.Task{Description: "Lập dự toán", Assignee: task.Party{Name: "Vũ Hà"}, Due: "2026-12-20"}
-	if got := taskDetails(changed); got != " Chủ trì: Vũ Hà. Thời hạn: ngày 20/12/2026." {
-		t.Errorf("as assigned: %q", got)
-	}
-
-	changed.DueChanged = true
-	changed.FormerAssignees = []task.PersonID{"an"}
-
-	got := plainText(decree30.Document{Body: MeetingData{Tasks: []task.Task{changed}}.taskBlocks("", "Lập dự toán.")})
-	if !strings.Contains(got, "“Lập dự toán”, sau khi giao, đã được chuyển cho đồng chí Vũ Hà chủ trì. Thời hạn (đã điều chỉnh") {
-		t.Errorf("extended and reassigned: %q", got)
-	}
-
+func TestGuestIsNamedWithARecordedHonorific(t *testing.T) {
 	guest := record.Person{Person: "ha", Name: "Vũ Hà", WholeMeetingGuest: true}
 	withGuest := MeetingData{Meeting: record.Meeting{People: []record.Person{guest}}}
-	if got := withGuest.assigneeName(task.Party{Person: "ha", Name: "Vũ Hà"}); got != "Vũ Hà" {
+	if got := withGuest.nameWithHonorific(guest); got != "Vũ Hà" {
 		t.Errorf("a guest is named %q", got)
 	}
 

@@ -14,7 +14,6 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
-	"phonghop/shared/domain/task"
 	"phonghop/shared/text"
 )
 
@@ -97,13 +96,10 @@ func (s MeetingData) noticeBody() []decree30.Block {
 			if s.Item != "" {
 				heading += " (nội dung " + item.Number + " của chương trình)"
 			}
-			add("item "+string(item.ID), heading, s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
+			add(SectionOfItem(item.ID), heading, s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
 		}
 	}
 
-	if s.Item == "" {
-		add("other tasks", "Nội dung khác", s.taskBlocks("", ""))
-	}
 	if len(parts) > 0 {
 		out = append(out, paragraphPart("lead-in", "Kết luận và kết quả xem xét các nội dung như sau:"))
 	}
@@ -134,13 +130,13 @@ func (s MeetingData) noticeAttendanceText(sitting record.Sitting) string {
 	return fmt.Sprintf(s.terms(". Dự họp có %d/%d thành viên"), sitting.MembersAttending, sitting.MemberCount)
 }
 
-// noticeBlocks returns an item's conclusion, the outcomes of its matters, its tasks, and why it was not finished. It is empty
+// noticeBlocks returns an item's conclusion, the outcomes of its matters, and why it was not finished. It is empty
 // if there is nothing to say. If nameChair is true, the text names the chair who gave the conclusion.
 func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decree30.Block) {
-	if c := item.Conclusion; !nameChair {
-		out = decree30.Paragraphs(c.Text)
+	if nameChair {
+		out = s.conclusionBlocks(item)
 	} else {
-		out = s.conclusionBlocks(c)
+		out = conclusionParagraphs(item)
 	}
 
 	for _, v := range item.Votes() {
@@ -148,8 +144,6 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 			out = append(out, s.matterPart(v))
 		}
 	}
-
-	out = append(out, s.taskBlocks(item.ID, item.Conclusion.Text)...)
 
 	// A parent's outcome follows from those of its sub-items, which have their own sections.
 	hasOwnOutcome := item.Outcome != meeting.NotOpened && !s.hasSubItems(item)
@@ -184,78 +178,4 @@ func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 	}
 
 	return part
-}
-
-// taskBlocks states who has to do what, and by when, for an item or, if it is "", for the meeting as a whole. It omits the
-// tasks that the item's conclusion already states in full.
-func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []decree30.Block) {
-	label := "Nhiệm vụ được giao:"
-	for _, t := range s.Tasks {
-		if t.Source.Item != item {
-			continue
-		}
-
-		work := strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;")
-		details := taskDetails(t)
-		if t.IsStatedIn(conclusion) {
-			label = "Bổ sung về nhiệm vụ được giao:"
-			if details == "" && !isReassignedWithOldWording(t) {
-				continue
-			}
-		}
-
-		if isReassignedWithOldWording(t) { // quoted, so that it does not read as another order
-			work = "Nhiệm vụ “" + work + "”, sau khi giao, đã được chuyển cho " + s.assigneeName(t.Assignee) + " chủ trì"
-		}
-
-		out = append(out, paragraphPart("task "+string(t.ID), "- "+work+"."+details))
-	}
-
-	if len(out) == 0 {
-		return nil
-	}
-
-	return append([]decree30.Block{paragraphPart("tasks", label)}, out...)
-}
-
-// isReassignedWithOldWording reports whether a task was reassigned and its description has not been updated since.
-func isReassignedWithOldWording(t task.Task) bool {
-	return len(t.FormerAssignees) > 0 && !t.RewordedSinceReassignment
-}
-
-// assigneeName names a person as the rest of the document does, whether or not they take part in the meeting.
-func (s MeetingData) assigneeName(p task.Party) string {
-	if p.Unit == p.Name {
-		return p.Name
-	}
-	if at := slices.IndexFunc(s.Meeting.People, func(o record.Person) bool { return o.Person == p.Person }); at >= 0 {
-		return s.nameWithHonorific(s.Meeting.People[at])
-	}
-	return s.nameWithHonorific(record.Person{Name: p.Name, Position: p.Position, Unit: p.Unit})
-}
-
-// taskDetails returns the sentences about the task's people and deadline, where its description does not state them. It
-// marks values that changed after the assignment, because readers take the notice as the decision of the meeting.
-func taskDetails(t task.Task) (out string) {
-	adjusted := map[bool]string{true: " (đã điều chỉnh sau khi giao)"}
-	if !t.DescriptionNamesParties() {
-		if !isReassignedWithOldWording(t) {
-			out = " Chủ trì" + adjusted[len(t.FormerAssignees) > 0] + ": " + partyName(t.Assignee) + "."
-		}
-		var helpers []string
-		for _, p := range t.Helpers {
-			helpers = append(helpers, partyName(p))
-		}
-		if len(helpers) > 0 {
-			out += " Phối hợp: " + text.JoinList(helpers) + "."
-		}
-	}
-
-	if t.Due != "" && !t.DescriptionStatesDue() {
-		out += " Thời hạn" + adjusted[t.DueChanged] + ": ngày " + datefmt.Day(t.Due) + "."
-	} else if t.Due == "" && t.DueChanged {
-		out += " Thời hạn đã được bỏ sau khi giao."
-	}
-
-	return out
 }

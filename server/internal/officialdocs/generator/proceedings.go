@@ -16,7 +16,7 @@ import (
 // itemPart returns the section of the minutes for one agenda item. The item's ID is the name of the section. The
 // details of a restricted item appear only in the separate minutes for that item.
 func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
-	out := decree30.BlockGroup{ID: "item " + string(item.ID)}
+	out := decree30.BlockGroup{ID: SectionOfItem(item.ID)}
 	if item.Restricted && s.Item != item.ID {
 		text := "Thành phần hạn chế, ghi biên bản riêng. "
 		if len(item.Sittings)+len(item.Votes()) == 0 && item.Conclusion.Text == "" {
@@ -38,7 +38,7 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 	}
 
 	out.Blocks = append(append(out.Blocks, s.entriesIntro(item)...), s.entryBlocks(entries)...)
-	out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "concluded", Blocks: s.conclusionBlocks(item.Conclusion)})
+	out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "concluded", Blocks: s.conclusionBlocks(item)})
 
 	last := indexOfPostponementOrWithdrawal(item)
 	if last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
@@ -237,7 +237,8 @@ func (s MeetingData) questionText(q record.Question) string {
 }
 
 // conclusionBlocks returns a conclusion under its label, or nothing if there is none.
-func (s MeetingData) conclusionBlocks(c record.Conclusion) []decree30.Block {
+func (s MeetingData) conclusionBlocks(item record.Item) []decree30.Block {
+	c := item.Conclusion
 	if c.Text == "" {
 		return nil
 	}
@@ -248,8 +249,20 @@ func (s MeetingData) conclusionBlocks(c record.Conclusion) []decree30.Block {
 	}
 
 	heading := decree30.Text{Runs: []decree30.Run{{Text: label, Bold: true}}}
-	return append([]decree30.Block{decree30.BlockGroup{ID: "label", Blocks: []decree30.Block{heading}}}, decree30.Paragraphs(c.Text)...)
+	return append([]decree30.Block{decree30.BlockGroup{ID: "label", Blocks: []decree30.Block{heading}}}, conclusionParagraphs(item)...)
 }
+
+func conclusionParagraphs(item record.Item) (out []decree30.Block) {
+	for _, b := range decree30.Paragraphs(item.Conclusion.Text) {
+		paragraph, _ := b.(decree30.Text)
+		paragraph.Conclusion = string(item.ID)
+		out = append(out, paragraph)
+	}
+	return out
+}
+
+// SectionOfItem returns the ID of an item's section in the minutes and the notice. The IDs of its passages begin with it.
+func SectionOfItem(id meeting.ItemID) string { return "item " + string(id) }
 
 // voteOutcomeFor returns a Vote that produces the text about v. The minutes thus describe the vote in the same words as
 // the vote's separate record does.

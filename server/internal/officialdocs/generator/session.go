@@ -11,7 +11,6 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
-	"phonghop/shared/domain/task"
 )
 
 // MeetingData contains the data for the documents of a whole meeting. A restricted agenda item appears only in the
@@ -25,8 +24,6 @@ type MeetingData struct {
 	Zone    *time.Location
 	// Item limits the minutes or the notice to one item. Empty means the whole meeting.
 	Item meeting.ItemID
-	// Tasks are the tasks that the notice of conclusions assigns, including those of restricted items.
-	Tasks []task.Task
 	// IsForApproval makes the attendance list say only that an absence is excused, as the other documents do, and
 	// omits its column for signatures.
 	IsForApproval bool

@@ -28,7 +28,6 @@ type TextField struct {
 	hint             func() string
 	help             string
 	invalid          bool
-	grows            bool // the height follows the text
 	entry            *textEntry
 	wheelInterceptor *mouseWheelInterceptor
 	picker           *PickerButton // nil unless SetPicker was called
@@ -307,17 +306,13 @@ func (f *TextField) OnWheel(scroll func(*fyne.ScrollEvent)) { f.wheelInterceptor
 // Focusable returns the object to pass to canvas.Focus to focus the field.
 func (f *TextField) Focusable() fyne.Focusable { return f.entry }
 
-func (f *TextField) fieldHeight(width float32) float32 {
-	height := max(theme.ScaledControl(theme.FieldHeight), f.entry.MinSize().Height)
-	if f.grows {
-		height += f.extraLinesHeight(width)
-	}
-	return height
+func (f *TextField) fieldHeight() float32 {
+	return max(theme.ScaledControl(theme.FieldHeight), f.entry.MinSize().Height)
 }
 
 // HeightFor implements widget.HeightForWidthProvider.
 func (f *TextField) HeightFor(width float32) float32 {
-	h := f.fieldHeight(width)
+	h := f.fieldHeight()
 	if f.label.Text() != "" {
 		h += f.label.HeightFor(width) + theme.Scaled(4)
 	}
@@ -372,11 +367,7 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 			y = h + theme.Scaled(4)
 		}
 
-		height := f.fieldHeight(size.Width)
-		if f.grows { // the wheel scrolls the surrounding list, unless the text has to scroll
-			f.wheelInterceptor.Hidden = f.extraLinesHeight(size.Width) >= (maxGrownLines-1.5)*lineHeight()
-		}
-
+		height := f.fieldHeight()
 		width := size.Width - f.pickerWidth()
 		if f.picker != nil {
 			render.Place(f.picker, width, y, f.pickerWidth(), height)

@@ -18,6 +18,9 @@ const (
 	saveDelay    = 1500 * time.Millisecond // after the last keystroke
 	retryDelay   = 4 * time.Second
 	pollInterval = 10 * time.Second // for changes by others, while the editor is open
+
+	commandTimeout       = 10 * time.Second
+	commandCheckInterval = 50 * time.Millisecond
 )
 
 // documentKey identifies a generated document.
@@ -44,12 +47,12 @@ type autosaver struct {
 	stale       bool  // the text must be fetched again
 	busy        bool  // a request is in progress
 	err         error // of the latest request, if it will be retried
-	revision    int   // increases whenever the passages may have changed
 	cancelTimer func()
 	serverText  protocol.OfficialText
 	// textVersion increases whenever the server's text has changed.
 	textVersion int
 	waiters     []func(saved bool)
+	waitsUntil  time.Time // for unanswered commands, on behalf of the waiters
 }
 
 // currentUser identifies the signed-in user and the room, so that one user's edits are never sent for another.
@@ -82,11 +85,12 @@ func autosaverFor(env shell.Env, key documentKey) *autosaver {
 	return s
 }
 
-// afterEditsAreSaved calls f once the server has all of this device's edits of a document. If they cannot be sent now,
+// afterEditsAreSaved calls f once the server has all of this device's edits of a document and its conclusions. If they cannot be sent now,
 // it tells the user instead.
 func afterEditsAreSaved(env shell.Env, key documentKey, f func()) {
 	s := autosaverFor(env, key)
-	if !s.edits.HasUnsaved() {
+	env.Minutes.SaveTexts(key.meetingID)
+	if s.isSaved() {
 		f()
 		return
 	}
@@ -99,7 +103,13 @@ func afterEditsAreSaved(env shell.Env, key documentKey, f func()) {
 		}
 	})
 
+	s.waitsUntil = time.Now().Add(commandTimeout)
 	s.sync()
+}
+
+// isSaved reports whether the server has the edits, and the commands that change conclusions and tasks.
+func (s *autosaver) isSaved() bool {
+	return !s.edits.HasUnsaved() && s.env.Device.SessionView().PendingCommandCount == 0
 }
 
 // isActive reports whether the user whose edits these are is still signed in.
@@ -116,7 +126,6 @@ func (s *autosaver) changed(delay time.Duration) {
 }
 
 func (s *autosaver) saveDraft() {
-	s.revision++
 	if draft := s.edits.Draft(); draft != s.draft {
 		s.draft = draft
 		s.env.Drafts.SaveDraft(s.key.draftName(), draft)
@@ -165,6 +174,12 @@ func (s *autosaver) sync() {
 		s.saveDraft() // it now records that the change may be on the server
 		pane.Fetch(s.env.Shell.Host, protocol.EditOfficialText.With(c, k.meetingID, string(k.ref.Type)).ForDocument(k.ref),
 			s.onResponse(func(t protocol.OfficialText, err error) { s.handleSave(c, t, err) }))
+		return
+	}
+
+	isConnected := !s.env.Device.SessionView().ConnState.IsDisconnected()
+	if len(s.waiters) > 0 && !s.edits.HasUnsaved() && !s.isSaved() && isConnected && time.Now().Before(s.waitsUntil) {
+		s.schedule(commandCheckInterval, s.sync)
 		return
 	}
 
@@ -238,6 +253,6 @@ func (s *autosaver) notifyWaiters() {
 	waiters := s.waiters
 	s.waiters = nil
 	for _, f := range waiters {
-		f(!s.edits.HasUnsaved())
+		f(s.isSaved())
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/ui/app/apptest"
-	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/textedit"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 )
@@ -46,16 +46,16 @@ func BenchmarkKeystroke(b *testing.B) {
 			w := apptest.OpenInRealTime(b, newClosedMeeting(b, noteCount), apptest.Secretary)
 			window := &apptest.Window{Canvas: w.Shell.Window.Canvas()}
 
-			var passages []*widget.Passage
+			var editors []*textedit.Editor
 			start := time.Now()
 			w.Shell.Go(minutesRoute)
 			w.RunUntil(func() bool {
-				passages = apptest.FindAll[*widget.Passage](window)
-				return len(passages) > 0
+				editors = apptest.FindAll[*textedit.Editor](window)
+				return len(editors) > 0
 			})
 			opening := time.Since(start)
 
-			passages[0].Tapped(nil)
+			window.Canvas.Focus(editors[0])
 			for b.Loop() {
 				window.Canvas.Focused().TypedRune('a')
 				window.Canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyBackspace})

@@ -4,21 +4,25 @@ package officialscreen
 
 import (
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/official/textedits"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/textedit"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/office/taskscreen"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/official"
 )
 
-// editor shows the whole text of a generated document for editing in place. Its rows are updated one by one, because
-// rebuilding them would interrupt typing and the input method.
+// editor shows the whole text of a generated document, with a block for each passage and one for each conclusion.
 type editor struct {
 	shell.Env
 	saver *autosaver
@@ -26,59 +30,86 @@ type editor struct {
 	// notices are the tab's own. They share the footer, which scrolls with the text if the window is cramped.
 	notices fyne.CanvasObject
 	layout  editorLayout
+	// follow gets the IDs of the passages up to the one that has the cursor.
+	follow func(passages []string)
 
-	passages        []textedits.Passage
-	shownRevision   int
+	text  *textedit.Editor
+	marks *taskscreen.SentenceMarks
+	parts []part
+	// added is the ID of a passage that the user has begun to append, and that may be empty.
+	added   string
+	at      paragraph // of the cursor
+	footers map[string]footer
+
+	items           []agenda.ItemRow
 	pendingCommands int
-	hasSaved        bool         // the status no longer explains how to edit
-	open            *openPassage // nil if no passage is being edited
+	hasSaved        bool // the status no longer explains how to edit
 
-	text          *rowList // nil until the text has loaded
-	drawnWith     pane.DisplaySettings
 	review        *pane.Component
 	status        *widget.Text
 	footer, frame *fyne.Container
 }
 
-// editorLayout is the model of the frame around the rows.
+// editorLayout is the model of the frame around the text.
 type editorLayout struct {
 	isLoaded, isCramped bool
 	errorCode           string // why the text has not loaded
 }
 
-func newEditor(env shell.Env, saver *autosaver, notices fyne.CanvasObject) *editor {
+func newEditor(env shell.Env, saver *autosaver, notices fyne.CanvasObject, follow func([]string)) *editor {
 	saver.editorOpen = true
 	saver.loaded = false
 	saver.stale = true
 	saver.err = nil
-	return &editor{Env: env, saver: saver, notices: notices, root: pane.NewSpaceFillingComponent()}
+
+	v := &editor{
+		Env:     env,
+		saver:   saver,
+		notices: notices,
+		follow:  follow,
+		root:    pane.NewSpaceFillingComponent(),
+		text:    textedit.New(i18n.T("editor.text")),
+		marks:   taskscreen.NewSentenceMarks(env, saver.key.meetingID),
+	}
+
+	v.marks.IsForNotice = saver.key.ref.Type == official.Notice
+	v.text.OnChanged = v.onChanged
+	v.text.OnCursorMoved = v.onCursorMoved
+	v.text.OnKey = v.onKey
+	v.text.OnMenu = v.menuAt
+	v.text.OnFocusLost = v.settle
+	v.text.OnTooLong = func(string) { env.Shell.ShowToast(i18n.Refusal("too_long")) }
+	return v
 }
 
 // close stops polling. Unsaved edits are still sent afterwards.
 func (v *editor) close() {
-	v.closePassage()
+	v.leave()
 	v.saver.editorOpen = false
 	v.saver.cancelTimer()
 	v.saver.sync()
 }
 
-// refresh fetches the text if it may have changed, and shows it. pendingCommands is the number of the device's unanswered commands.
-func (v *editor) refresh(pendingCommands int, isCramped bool) {
+// refresh fetches the text if it may have changed, and shows it.
+func (v *editor) refresh(m agenda.MeetingView, isCramped bool) {
 	s := v.saver
-	if pendingCommands < v.pendingCommands || (s.stale && s.err == nil) { // a correction or a conclusion may have reached the server
+	hasSameConclusions := v.items == nil || slices.EqualFunc(v.items, m.Items, func(a, b agenda.ItemRow) bool {
+		return a.Conclusion.Revision == b.Conclusion.Revision
+	})
+	wasAnswered := m.Status.PendingCommands < v.pendingCommands
+	if wasAnswered || (!hasSameConclusions && m.Status.PendingCommands == 0) || (s.stale && s.err == nil) {
 		s.reload()
 	}
 
-	v.pendingCommands = pendingCommands
+	v.items = m.Items
+	v.pendingCommands = m.Status.PendingCommands
 	v.layout = editorLayout{isLoaded: s.loaded, isCramped: isCramped}
 	if !s.loaded {
 		v.layout.errorCode = device.ErrorCode(s.err)
 	}
 
 	v.root.RebuildIfChanged(v.layout, v.build)
-	if s.loaded {
-		v.update()
-	}
+	v.update()
 }
 
 func (v *editor) build() fyne.CanvasObject {
@@ -93,20 +124,13 @@ func (v *editor) build() fyne.CanvasObject {
 		return pane.ScrollColumn(widget.NewText(i18n.T("common.loading"), widget.StyleSecondary), v.notices)
 	}
 
-	if v.text == nil || v.drawnWith != pane.CurrentDisplaySettings() {
-		v.text = newRowList()
-		v.open = nil
-		v.drawnWith = pane.CurrentDisplaySettings()
-	}
-
 	v.review = pane.NewComponent()
 	v.status = widget.NewText("", widget.StyleSecondary)
-	v.shownRevision = -1
 	v.footer = widget.Column(6, v.review.Object(), v.notices, v.status)
 
-	v.frame = v.text.view
+	v.frame = widget.NewTopMiddleBottomLayout(nil, v.text, nil)
 	if !v.layout.isCramped {
-		box := widget.NewTightPanel(v.text.view).WithColors(theme.CardBackground, theme.BorderColor)
+		box := widget.NewTightPanel(v.text).WithColors(theme.CardBackground, theme.BorderColor)
 		v.frame = widget.NewTopMiddleBottomLayout(nil, widget.WithPadding(16, 0, box), widget.WithPadding(16, 6, v.footer))
 	}
 
@@ -114,20 +138,21 @@ func (v *editor) build() fyne.CanvasObject {
 }
 
 func (v *editor) countToReview() (n int) {
-	for _, p := range v.passages {
-		if p.NeedsReview() {
+	for _, p := range v.parts {
+		if p.needsReview() {
 			n++
 		}
 	}
 	return n
 }
 
-// update brings the rows and the footer up to date.
+// update brings the blocks and the footer up to date.
 func (v *editor) update() {
-	if v.shownRevision != v.saver.revision {
-		v.updateRows()
+	if !v.layout.isLoaded {
+		return
 	}
 
+	v.loadParts()
 	toReview := v.countToReview()
 	status := v.statusText()
 	changed := v.status.Text() != status
@@ -136,6 +161,8 @@ func (v *editor) update() {
 	if v.review.RebuildIfChanged(toReview, func() fyne.CanvasObject { return v.buildReviewBanner(toReview) }) || changed {
 		v.frame.Refresh()
 	}
+
+	v.text.SetBlocks(v.blocks())
 }
 
 func (v *editor) buildReviewBanner(count int) fyne.CanvasObject {
@@ -145,35 +172,13 @@ func (v *editor) buildReviewBanner(count int) fyne.CanvasObject {
 	return widget.NewBanner(widget.BannerNotice, i18n.T("editor.to_review", count), i18n.T("editor.show"), v.showNextToReview)
 }
 
-func (v *editor) updateRows() {
-	v.shownRevision = v.saver.revision
-	v.passages = v.saver.edits.Passages(v.open.passageID())
-	if p, ok := v.openedPassage(); ok && !p.Orphaned {
-		v.open.update(p)
-	} else if v.open != nil {
-		v.open = nil
-		v.Shell.Window.Canvas().Unfocus()
-	}
-
-	rows := v.textRows()
-	if v.layout.isCramped {
-		rows = slices.Insert(rows, 0, row{
-			key:   "footer",
-			model: v.footer,
-			live:  true,
-			build: func() fyne.CanvasObject { return v.footer },
-		})
-	}
-
-	v.text.setRows(rows, v.open.passageID())
-}
-
 func (v *editor) statusText() string {
-	unsaved := v.saver.edits.HasUnsaved()
+	isTyped := slices.ContainsFunc(v.parts, func(p part) bool { return p.isUnsent })
+	unsaved := v.saver.edits.HasUnsaved() || isTyped || (v.hasSaved && v.pendingCommands > 0)
 	v.hasSaved = v.hasSaved || unsaved
+	isHeldBack := v.saver.err != nil || v.Device.SessionView().ConnState.IsDisconnected() || slices.ContainsFunc(v.parts, part.isWithheld)
 	switch {
-	case unsaved &&
-		(v.saver.err != nil || slices.ContainsFunc(v.passages, func(p textedits.Passage) bool { return p.Conflict || p.ErrorCode != "" })):
+	case unsaved && isHeldBack:
 		return i18n.T("editor.kept")
 	case unsaved:
 		return i18n.T("editor.saving")
@@ -184,16 +189,90 @@ func (v *editor) statusText() string {
 	return i18n.T("official.tap")
 }
 
-// showNextToReview scrolls to the first passage below the viewport that needs a choice, or else to the first of all.
+// showNextToReview goes to the first block after the cursor that needs a choice, or else to the first of all.
 func (v *editor) showNextToReview() {
-	v.closePassage()
-	at := slices.IndexFunc(v.passages, func(p textedits.Passage) bool {
-		return p.NeedsReview() && v.text.find(p.ID).top >= v.text.scroll.Offset.Y+v.text.scroll.Size().Height
-	})
-	if at < 0 {
-		at = slices.IndexFunc(v.passages, textedits.Passage.NeedsReview)
+	next := v.indexOf(v.text.Cursor().Block) + 1
+	for _, p := range slices.Concat(v.parts[next:], v.parts[:next]) {
+		if p.needsReview() {
+			v.text.SetCursor(textedit.Position{Block: p.id})
+			v.text.Reveal(p.id)
+			return
+		}
 	}
-	if at >= 0 {
-		v.text.reveal(v.passages[at].ID)
+}
+
+// paragraph identifies a paragraph of a block. Blank lines are not counted.
+type paragraph struct {
+	block string
+	index int
+}
+
+func (v *editor) onCursorMoved(to textedit.Position) {
+	runes := []rune(v.text.Text(to.Block))
+	before := string(runes[:min(to.Offset, len(runes))])
+	at := paragraph{block: to.Block}
+	for line := range strings.Lines(before[:strings.LastIndexByte(before, '\n')+1]) {
+		if strings.TrimSpace(line) != "" {
+			at.index++
+		}
 	}
+
+	if at == v.at {
+		return
+	}
+
+	v.settleTasks()
+	if at.block != v.at.block {
+		v.saver.sync()
+	}
+
+	v.at = at
+	var passed []string
+	for _, p := range v.parts[:v.indexOf(at.block)+1] {
+		for i, passage := range p.passages {
+			if p.id != at.block || i <= at.index {
+				passed = append(passed, passage.ID)
+			}
+		}
+	}
+
+	v.follow(passed)
+}
+
+// settleTasks lets the tasks follow the paragraph that had the cursor.
+func (v *editor) settleTasks() {
+	if p := v.part(v.at.block); p.item != "" {
+		v.marks.Settle(p.item, v.text.Text(p.id))
+	}
+}
+
+// settle sends all that was typed.
+func (v *editor) settle() {
+	v.settleTasks()
+	v.Minutes.SaveTexts(v.saver.key.meetingID)
+	v.saver.sync()
+}
+
+// leave is settle for an editor that is about to be hidden.
+func (v *editor) leave() {
+	if v.text.HasFocus() {
+		v.Shell.Window.Canvas().Unfocus()
+	}
+	v.settle()
+}
+
+func (v *editor) onKey(key fyne.KeyName, modifiers fyne.KeyModifier) bool {
+	at, end := v.text.Selection()
+	p := v.part(at.Block)
+	isAtEnd := at == end && at.Offset == utf8.RuneCountInString(v.text.Text(p.id))
+	switch {
+	case key == fyne.KeyG && modifiers == fyne.KeyModifierShortcutDefault && p.item != "":
+		v.marks.Assign(p.item, v.text.Text(p.id), at.Offset)
+	case key == fyne.KeyReturn && modifiers == 0 && isAtEnd && p.passage().CanAppend && p.passage().Style != "text":
+		v.appendAfter(p.id) // what follows a heading or a table is ordinary text
+	default:
+		return false
+	}
+
+	return true
 }

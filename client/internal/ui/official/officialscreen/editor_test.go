@@ -12,13 +12,14 @@ import (
 
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/textedit"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 const (
@@ -66,10 +67,16 @@ func orphaned(r *apptest.Room) {
 	r.Do(apptest.Secretary, meeting.RemoveNote{Item: apptest.BudgetItem, Note: "note"})
 }
 
-// sourceChanged leaves an edit of a conclusion that has changed since.
+// sourceChanged leaves an edit of a note that has changed since.
 func sourceChanged(r *apptest.Room) {
-	editElsewhere(r, budgetConclusion, "Cơ bản thống nhất.")
-	r.Do(apptest.Chair, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: "Chưa thông qua dự toán."})
+	r.Do(apptest.Secretary, meeting.TakeNote{Item: apptest.BudgetItem, Note: "changing", Text: "Đề nghị thông qua."})
+	editElsewhere(r, "Đề nghị thông qua.", "Cơ bản thống nhất.")
+	r.Do(apptest.Secretary, meeting.WriteNote{
+		Item:     apptest.BudgetItem,
+		Note:     "changing",
+		Text:     "Chưa thông qua dự toán.",
+		Replaces: text.BaseOf("Đề nghị thông qua."),
+	})
 }
 
 // wholeText is the Option for a window in which all passages of the short minutes are drawn. It has no room for the preview.
@@ -83,24 +90,51 @@ func openEditor(r *apptest.Room, stages ...stage) (*apptest.Window, protocol.Pas
 	return showMinutes(r, apptest.Secretary, wholeText), chair
 }
 
-func drawnPassage(w *apptest.Window, part string) *widget.Passage {
+func textEditor(w *apptest.Window) *textedit.Editor {
 	w.T.Helper()
-	all := apptest.FindAll[*widget.Passage](w)
-	at := slices.IndexFunc(all, func(p *widget.Passage) bool { return strings.Contains(p.Text(), part) })
-	if at < 0 {
-		w.T.Fatalf("no passage has %q among %q", part, w.Texts())
+	all := apptest.FindAll[*textedit.Editor](w)
+	if len(all) != 1 {
+		w.T.Fatalf("%d editors among %q", len(all), w.Texts())
 	}
-	return all[at]
+	return all[0]
 }
 
-// tapPassage puts the cursor at the end of the passage that contains part.
+func putCursorAtEnd(w *apptest.Window, block string) {
+	w.T.Helper()
+	e := textEditor(w)
+	w.Act(func() {
+		e.Focus()
+		e.SetCursor(textedit.Position{Block: block, Offset: len(e.Text(block))})
+	})
+	if e.Cursor().Block != block {
+		w.T.Fatalf("there is no block %q", block)
+	}
+}
+
+// tapPassage puts the cursor at the end of the passage of the minutes that contains part.
 func tapPassage(w *apptest.Window, part string) {
 	w.T.Helper()
-	passage := drawnPassage(w, part)
-	w.Act(func() { passage.Tapped(nil) })
+	putCursorAtEnd(w, findPassage(w.Room, part).ID)
 }
 
-func openField(w *apptest.Window) *input.TextField { return apptest.FindAll[*input.TextField](w)[0] }
+// chooseInContextMenu runs an entry of the menu at the cursor.
+func chooseInContextMenu(w *apptest.Window, labelKey string) {
+	w.T.Helper()
+	e := textEditor(w)
+	items := e.OnMenu(e.Cursor())
+	at := slices.IndexFunc(items, func(item widget.MenuItem) bool { return item.Label == i18n.T(labelKey) })
+	if at < 0 {
+		w.T.Fatalf("the menu has no %s", labelKey)
+	}
+	w.Act(items[at].Run)
+}
+
+func expectShown(w *apptest.Window, id, want string) {
+	w.T.Helper()
+	if got := textEditor(w).Text(id); got != want {
+		w.T.Errorf("the editor has %q for %s, want %q", got, id, want)
+	}
+}
 
 // UniKey replaces a letter by sending backspaces and new characters, at any moment relative to a save.
 func TestTypingSurvivesAutosaveBetweenKeystrokes(t *testing.T) {
@@ -136,22 +170,22 @@ func TestAddOmitAndRevertPassages(t *testing.T) {
 		heading := findPassage(r, "I. THÀNH PHẦN")
 
 		tapPassage(w, chairLabel)
-		press(w, "official.leave_out")
+		chooseInContextMenu(w, "official.leave_out")
 		expectStored(r, chair.ID, "")
-		press(w, "editor.revert")
+		chooseInContextMenu(w, "editor.revert")
 		expectStored(r, chair.ID, chair.Text)
 
-		w.Canvas.Focus(openField(w).Focusable()) // the taps have taken the focus
-		w.PressKey(fyne.KeyDown)
-		press(w, "official.add")
+		tapPassage(w, secretary.Text)
+		chooseInContextMenu(w, "official.add")
 		w.Type("Đoạn thêm.")
-		w.PressKey(fyne.KeyDown)
-		w.Type("A. ")
+		tapPassage(w, heading.Text)
+		w.PressKey(fyne.KeyReturn)
+		w.Type("Dưới đề mục.")
 		press(w, "official.forget")
 		r.Wait(2 * saveDelay)
 
 		expectStored(r, protocol.AppendedPassageID(secretary.ID), "Đoạn thêm.")
-		expectStored(r, heading.ID, "A. "+heading.Text)
+		expectStored(r, protocol.AppendedPassageID(heading.ID), "Dưới đề mục.")
 		if len(storedText(r).PassagesWithDeletedSource) > 0 {
 			r.T.Error("the orphaned passage was not deleted")
 		}
@@ -183,7 +217,7 @@ func TestEditsSurviveBadNetworkLeavingAndRestart(t *testing.T) {
 		expectStored(r, chair.ID, chair.Text+" Một Hai")
 
 		w.Go(minutesRoute)
-		tapPassage(w, chairLabel)
+		putCursorAtEnd(w, chair.ID)
 		r.Disconnect()
 		w.Type(" Ba")
 		w.Restart()
@@ -206,9 +240,7 @@ func TestConcurrentEditKeepsBothTextsUntilUserChooses(t *testing.T) {
 
 			expectStored(r, chair.ID, theirs)
 			w.ExpectText(theirs)
-			if got := openField(w).Text(); got != own {
-				r.T.Errorf("%s: the typed text has become %q", choice, got)
-			}
+			expectShown(w, chair.ID, own)
 
 			want := theirs
 			if keepsOwn {
@@ -216,9 +248,7 @@ func TestConcurrentEditKeepsBothTextsUntilUserChooses(t *testing.T) {
 			}
 			press(w, choice)
 			expectStored(r, chair.ID, want)
-			if got := openField(w).Text(); got != want {
-				r.T.Errorf("%s: the field has %q", choice, got)
-			}
+			expectShown(w, chair.ID, want)
 		})
 	}
 }
@@ -227,18 +257,18 @@ func TestChangedFactNeedsExplicitChoice(t *testing.T) {
 	for choice, keepsOwn := range map[string]bool{"editor.keep": true, "official.undo": false} {
 		apptest.Run(t, func(r *apptest.Room) {
 			w, _ := openEditor(r, orphaned, sourceChanged)
-			conclusion := findPassage(r, "Cơ bản thống nhất.")
-			tapPassage(w, conclusion.Text)
+			note := findPassage(r, "Cơ bản thống nhất.")
+			tapPassage(w, note.Text)
 			w.Type(" A")
 			r.Wait(saveDelay)
 			w.ExpectText("Chưa thông qua dự toán.", i18n.T("editor.to_review", 2))
 
-			want := conclusion.GeneratedText
+			want := note.GeneratedText
 			if keepsOwn {
-				want = conclusion.Text + " A"
+				want = note.Text + " A"
 			}
 			press(w, choice)
-			expectStored(r, conclusion.ID, want)
+			expectStored(r, note.ID, want)
 			if n := storedText(r).CountToReview(); n != 1 { // the orphaned passage
 				r.T.Errorf("%s: %d passages to review", choice, n)
 			}
@@ -246,29 +276,33 @@ func TestChangedFactNeedsExplicitChoice(t *testing.T) {
 	}
 }
 
-func TestLongDocumentDrawsOnlyVisiblePassages(t *testing.T) {
+func TestReviewBannerLeadsToThePassage(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		closeMeeting(r, orphaned)
-		addNotes(r, 500)
+		addNotes(r, 100)
 
 		w := showMinutes(r, apptest.Secretary, apptest.Size(1100, 1600))
-		w.ExpectNoText("Đoạn 499")
-		if n := len(apptest.FindAll[*widget.Passage](w)); n > 40 {
-			r.T.Errorf("%d passages are drawn", n)
-		}
-
+		w.ExpectNoText("Thống nhất chủ trương.")
 		press(w, "editor.show")
-		w.ExpectText("Đoạn 499", "Thống nhất chủ trương.")
+		w.ExpectText("Thống nhất chủ trương.")
 	})
 }
 
-func TestTapPutsCursorWhereItHappened(t *testing.T) {
+func TestSelectionAndUndoSpanPassages(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		w, chair := openEditor(r)
-		w.Act(func() { drawnPassage(w, chairLabel).Tapped(&fyne.PointEvent{Position: fyne.NewPos(1, 20)}) })
-		w.Type("1. ")
-		r.Wait(saveDelay)
-		expectStored(r, chair.ID, "1. "+chair.Text)
+		secretary := findPassage(r, "Thư ký:")
+		e := textEditor(w)
+		tapPassage(w, chairLabel)
+		w.Act(func() { e.Select(textedit.Position{Block: chair.ID, Offset: 8}, textedit.Position{Block: secretary.ID, Offset: 8}) })
+		w.PressKey(fyne.KeyBackspace)
+		r.Wait(3 * saveDelay)
+		expectStored(r, chair.ID, chairLabel)
+
+		w.Act(e.Undo)
+		r.Wait(3 * saveDelay)
+		expectStored(r, chair.ID, chair.Text)
+		expectStored(r, secretary.ID, secretary.Text)
 	})
 }
 
@@ -312,7 +346,7 @@ func TestOutdatedSubmissionDoesNotMoveTheTypist(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		w, _ := openEditor(r, submitted)
 		tapPassage(w, chairLabel)
-		field := openField(w)
+		field := textEditor(w)
 		driver := fyne.CurrentApp().Driver()
 		at := driver.AbsolutePositionForObject(field)
 
@@ -327,7 +361,7 @@ func TestOutdatedSubmissionDoesNotMoveTheTypist(t *testing.T) {
 
 func TestHiddenTabDoesNotPoll(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
-		w, _ := openEditor(r)
+		w, chair := openEditor(r)
 		showTab(w, agendascreen.TabAgenda)
 		edited(r)
 		r.TakeRequests()
@@ -337,6 +371,6 @@ func TestHiddenTabDoesNotPoll(t *testing.T) {
 		}
 
 		showTab(w, agendascreen.TabDocuments)
-		w.ExpectText("Chủ tọa: người khác.")
+		expectShown(w, chair.ID, "Chủ tọa: người khác.")
 	})
 }

@@ -6,7 +6,6 @@ import (
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -96,12 +95,7 @@ func TestLayoutsOfAReturnedDraft(t *testing.T) {
 		w.CheckLayouts("tab-returned", func() { showSide(w, i18n.T("issuing.details_with_remarks", 2)) })
 
 		sourceChanged(r)
-		w.CheckLayouts("tab-review", func() {
-			w.Go(minutesRoute)
-			if passages := apptest.FindAll[*widget.Passage](w); len(passages) > 0 { // in a tiny window the banners come first
-				w.Act(func() { passages[0].Tapped(nil) })
-			}
-		})
+		checkLayouts(w, "tab-review", minutesRoute)
 	})
 }
 

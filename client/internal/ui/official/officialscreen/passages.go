@@ -4,6 +4,7 @@ package officialscreen
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -11,148 +12,63 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/official/textedits"
+	"phonghop/client/internal/feature/sitting/minutes"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/textedit"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // blankPlaceholder marks a passage that is to be filled in by hand.
 const blankPlaceholder = "………………………………"
 
-// openPassage is the row of the passage that is being edited. Its field is never rebuilt, and its text is replaced
-// only if the passage really changed. Programs such as UniKey type a letter as backspaces followed by characters, so
-// they depend on the cursor staying where it is.
-type openPassage struct {
-	editor      *editor
-	id          string
-	field       *input.TextField
-	content     fyne.CanvasObject // the field, or the text of a table
-	controls    *pane.Component
-	settingText bool // the program, not the user, is changing the field
+// part is what one block of the editor shows: a passage, or an item's conclusion.
+type part struct {
+	id string
+	// passages has one entry or, for a conclusion, those of its paragraphs as the server last sent them.
+	passages []textedits.Passage
+
+	item       meeting.ItemID // "" unless it is a conclusion
+	conclusion minutes.Conclusion
+	isUnsent   bool // the conclusion has text that no command has yet
 }
 
-// passageID returns the ID of the passage, or "" if o is nil.
-func (o *openPassage) passageID() string {
-	if o == nil {
-		return ""
+// passage returns the passage of a part that is no conclusion, or else the zero value.
+func (p part) passage() textedits.Passage {
+	if p.item != "" || len(p.passages) == 0 {
+		return textedits.Passage{}
 	}
-	return o.id
+	return p.passages[0]
+}
+
+func (p part) needsReview() bool {
+	return p.conclusion.HasConflict || p.conclusion.Err != nil || slices.ContainsFunc(p.passages, textedits.Passage.NeedsReview)
+}
+
+// isWithheld reports whether the part has text that is not sent until the user chooses.
+func (p part) isWithheld() bool {
+	return p.conclusion.Err != nil || slices.ContainsFunc(p.passages, func(x textedits.Passage) bool { return x.Conflict || x.ErrorCode != "" })
 }
 
 func (v *editor) indexOf(id string) int {
-	return slices.IndexFunc(v.passages, func(p textedits.Passage) bool { return p.ID == id })
+	return slices.IndexFunc(v.parts, func(p part) bool { return p.id == id })
 }
 
-func (v *editor) openedPassage() (textedits.Passage, bool) {
-	if at := v.indexOf(v.open.passageID()); at >= 0 {
-		return v.passages[at], true
+// part returns the zero value for an unknown ID.
+func (v *editor) part(id string) part {
+	if at := v.indexOf(id); at >= 0 {
+		return v.parts[at]
 	}
-	return textedits.Passage{}, false
-}
-
-// editPassage puts the cursor at the end of a passage.
-func (v *editor) editPassage(id string) {
-	v.saver.sync()
-	o := &openPassage{editor: v, id: id, field: input.NewGrowingTextArea(), controls: pane.NewComponent()}
-	o.field.OnChanged = o.onTyped
-	o.field.OnCancelled = v.closePassage
-	o.field.OnSubmitted = func(string) { v.editNeighbour(1) }
-	o.field.OnCursorLeft(v.editNeighbour)
-	o.field.OnWheel(v.text.scroll.Scrolled)
-	v.open = o
-	v.Shell.Window.Canvas().Unfocus()
-	v.updateRows()
-
-	if p, ok := v.openedPassage(); ok {
-		if p.Style != "table" {
-			v.Shell.Window.Canvas().Focus(o.field.Focusable())
-			o.setText(p.Text) // again, because the end is known only after the layout
-			v.text.scroll.KeepVisible(o.field)
-		}
-		v.text.reveal(p.ID)
-	}
-}
-
-// editNeighbour moves the cursor to the next passage (step 1) or the previous one (step -1). It skips tables.
-func (v *editor) editNeighbour(step int) {
-	for at := v.indexOf(v.open.passageID()) + step; at >= 0 && at < len(v.passages); at += step {
-		if p := v.passages[at]; p.Style != "table" && !p.Orphaned && isInEditor(p) {
-			v.editPassage(p.ID)
-			if step > 0 && v.open != nil {
-				v.open.field.MoveCursorTo(fyne.Position{})
-			}
-			return
-		}
-	}
-}
-
-func (v *editor) closePassage() {
-	if v.open != nil {
-		v.open = nil
-		v.Shell.Window.Canvas().Unfocus()
-		v.updateRows()
-		v.saver.sync()
-	}
-}
-
-// appendAfter starts a new paragraph after a passage.
-func (v *editor) appendAfter(p textedits.Passage) {
-	v.editPassage(protocol.AppendedPassageID(p.ID))
-	if added, ok := v.openedPassage(); ok && added.Text != "" {
-		v.open.field.SetTextAndMoveToEnd(added.Text + "\n")
-	}
-}
-
-func (o *openPassage) onTyped(text string) {
-	if o.settingText {
-		return
-	}
-
-	v := o.editor
-	v.saver.edits.SetText(o.id, text)
-	v.saver.changed(saveDelay)
-	v.update()
-
-	if p, ok := v.openedPassage(); ok {
-		v.text.reveal(p.ID)
-	}
-}
-
-func (o *openPassage) setText(text string) {
-	o.settingText = true
-	o.field.SetTextAndMoveToEnd(text)
-	o.settingText = false
-}
-
-// controlsModel is what is shown below the passage that is being edited.
-type controlsModel struct {
-	passage        textedits.Passage // without the fields that change while the user types
-	hasText        bool
-	changedFigures []string
-}
-
-func (o *openPassage) update(p textedits.Passage) {
-	o.content = o.field
-	if p.Style == "table" {
-		o.content = widget.NewPanel(widget.Column(8, widget.NewText(tableText(cmp.Or(p.Text, p.GeneratedText)), widget.StyleBody),
-			widget.NewText(i18n.T("official.table"), widget.StyleSecondary)))
-	} else if !p.Matches(o.field.Text()) {
-		o.setText(p.Text)
-	}
-
-	m := controlsModel{passage: p, hasText: p.Text != "", changedFigures: p.ChangedFigures()}
-	m.passage.Text = ""
-	m.passage.ETag = ""
-	if !p.Conflict {
-		m.passage.ServerText = ""
-	}
-
-	o.controls.RebuildIfChanged(m, func() fyne.CanvasObject { return o.editor.buildControls(m) })
+	return part{}
 }
 
 // isInEditor is false for recorded data, which is chosen above the text or set by a later step.
@@ -160,112 +76,279 @@ func isInEditor(p textedits.Passage) bool {
 	return !slices.Contains([]string{"issuer", "number", "place_and_date", "signature", "recipients"}, p.Style)
 }
 
-// textRows returns a row for each passage.
-func (v *editor) textRows() []row {
-	out := make([]row, 0, len(v.passages))
-	for _, p := range v.passages {
-		if !isInEditor(p) {
-			continue
+func (v *editor) loadParts() {
+	cursor := v.part(v.text.Cursor().Block)
+	cursorIndex := v.indexOf(cursor.id)
+	v.parts = nil
+	for _, p := range v.saver.edits.Passages(cmp.Or(v.added, cursor.id)) {
+		last := len(v.parts) - 1
+		switch item := meeting.ItemID(p.Conclusion); {
+		case !isInEditor(p):
+		case item == "":
+			v.parts = append(v.parts, part{id: p.ID, passages: []textedits.Passage{p}})
+		case last >= 0 && v.parts[last].item == item:
+			v.parts[last].passages = append(v.parts[last].passages, p)
+		default:
+			v.parts = append(v.parts, part{id: "conclusion " + p.Conclusion, item: item, passages: []textedits.Passage{p}})
 		}
-		if o := v.open; p.ID == o.passageID() {
-			out = append(out, row{key: p.ID, model: o, live: true, build: func() fyne.CanvasObject {
-				return widget.WithPadding(0, 4, widget.Column(8, o.content, o.controls.Object()))
-			}})
-			continue
+	}
+
+	if cursor.item != "" && v.indexOf(cursor.id) < 0 { // a conclusion that the user has emptied can be written anew
+		at := min(cursorIndex, len(v.parts))
+		section := "item " + string(cursor.item) + "/"
+		for i, p := range v.parts {
+			if strings.HasPrefix(p.id, section) && i < cursorIndex {
+				at = i + 1
+			}
 		}
-		out = append(out, row{key: p.ID, model: p, build: func() fyne.CanvasObject { return v.buildPassage(p) }})
+		v.parts = slices.Insert(v.parts, at, part{id: cursor.id, item: cursor.item})
+	}
+
+	meetingID := v.saver.key.meetingID
+	for i, p := range v.parts {
+		if p.item != "" {
+			v.parts[i].conclusion = v.Minutes.Conclusion(meetingID, p.item)
+			v.parts[i].isUnsent = v.parts[i].conclusion.Text != v.Tasks.SavedConclusion(meetingID, p.item)
+		}
+	}
+}
+
+func (v *editor) blocks() (out []textedit.Block) {
+	if v.layout.isCramped { // a new container has the editor measure it again
+		out = append(out, textedit.Block{ID: "notices", IsReadOnly: true, Header: widget.Column(0, v.footer)})
+	}
+
+	previous := v.footers
+	v.footers = map[string]footer{}
+	for _, p := range v.parts {
+		var block textedit.Block
+		if p.item != "" {
+			block = v.conclusionBlock(p)
+		} else {
+			block = v.passageBlock(p.passage())
+		}
+
+		if m := v.footerOf(p); !m.isEmpty() {
+			f := previous[p.id]
+			if !reflect.DeepEqual(f.model, m) {
+				f = footer{m, v.buildFooter(m)}
+			}
+			v.footers[p.id] = f
+			block.Footer = f.object
+		}
+
+		out = append(out, block)
 	}
 
 	return out
 }
 
-func (v *editor) buildPassage(p textedits.Passage) fyne.CanvasObject {
-	if p.Orphaned {
-		return widget.WithPadding(0, 6, v.buildReview(p))
+func (v *editor) passageBlock(p textedits.Passage) textedit.Block {
+	block := textedit.Block{
+		ID:        p.ID,
+		Text:      p.Text,
+		IsHeading: p.Style == "title" || p.Style == "heading" || p.Style == "subheading",
+		HasBar:    p.Edited,
+		MaxRunes:  protocol.MaxPassage,
 	}
 
-	text := cmp.Or(display.PassageText(p.Passage), blankPlaceholder)
-	style := widget.StyleBody
-	note := ""
-
-	if p.Style == "title" || p.Style == "heading" || p.Style == "subheading" {
-		style = widget.StyleStrong
+	block.Placeholder = blankPlaceholder
+	if p.Edited && p.GeneratedText != "" {
+		block.Placeholder = i18n.Join(": ", i18n.T("official.left_out"), display.Truncate(tableText(p.GeneratedText), maxLeftOutRunes))
 	}
 
-	switch {
-	case p.Edited && p.Text == "" && p.GeneratedText != "":
-		text = p.GeneratedText
-		style = style.Colored(theme.SecondaryTextColor)
-		note = i18n.T("official.left_out")
-	case p.Edited && p.At.IsZero():
-		note = i18n.T("editor.edited")
-	case p.Edited:
-		note = i18n.T("official.changed", cmp.Or(p.By, "?"), datefmt.Time(p.At.Local()), datefmt.Date(p.At.Local()))
+	switch shown := v.text.Text(p.ID); {
+	case p.Orphaned:
+		return textedit.Block{ID: p.ID, IsReadOnly: true}
+	case p.Style == "table":
+		block.Text = tableText(p.Text)
+		block.IsReadOnly = true
+	case p.Matches(shown): // the server has only removed white space, which the user may be typing after
+		block.Text = shown
 	}
 
-	if figures := p.ChangedFigures(); p.Edited && len(figures) > 0 {
-		note += ". " + i18n.T("official.changed_figures", strings.Join(figures, ", "))
-	}
-	if p.Style == "table" {
-		text = tableText(text)
+	return block
+}
+
+// maxLeftOutRunes limits the reminder of a passage that is left out.
+const maxLeftOutRunes = 80
+
+func (v *editor) conclusionBlock(p part) textedit.Block {
+	block := textedit.Block{ID: p.id, Text: p.conclusion.Text, MaxRunes: meeting.MaxConclusion}
+	if shown := v.text.Text(p.id); shown != block.Text && text.BaseOf(shown) == text.BaseOf(block.Text) {
+		block.Text = shown // as for a passage
 	}
 
-	var passage *widget.Passage
-	passage = widget.NewPassage(text, style, note, func() {
-		v.editPassage(p.ID)
-		if at, tapped := passage.TapPosition(); tapped && v.open != nil && text == p.Text && p.Style != "table" {
-			v.open.field.MoveCursorTo(at)
+	for _, item := range v.items {
+		if item.ID == p.item {
+			block.Placeholder = i18n.T("editor.write_conclusion", item.Title)
 		}
-	})
-	if !p.NeedsReview() {
-		return passage
 	}
 
-	return widget.WithPadding(0, 6, widget.Column(4, passage, v.buildReview(p)))
+	block.Marks = v.marks.Marks(p.item, block.Text)
+	return block
+}
+
+func (v *editor) onChanged(id, typed string) {
+	switch p := v.part(id); {
+	case p.item == "":
+		v.saver.edits.SetText(id, typed)
+		v.saver.changed(saveDelay)
+	case !p.conclusion.IsApproved:
+		v.Minutes.TypeConclusion(v.saver.key.meetingID, p.item, p.conclusion.Text, typed, "")
+	case text.BaseOf(typed) != text.BaseOf(p.conclusion.Text):
+		v.askForReason(p, typed)
+	}
+
+	v.update()
+}
+
+// askForReason makes an edit of an approved conclusion once the user has said why. Until then, the editor shows the approved text.
+func (v *editor) askForReason(p part, typed string) {
+	cursor := v.text.Cursor()
+	field := input.NewTextField(i18n.T("editor.reason"), "")
+	v.Shell.ShowForm(shell.FormDialog{
+		Title:       i18n.T("editor.correct_conclusion"),
+		SubmitLabel: i18n.T("editor.correct"),
+		Objects:     []fyne.CanvasObject{widget.NewText(i18n.T("editor.correct_help"), widget.StyleBody), field},
+		Submit: func() bool {
+			reason, ok := text.CleanLine(field.Text(), 1, secretariat.MaxCorrectionReason)
+			if !ok {
+				field.SetError(i18n.T("editor.reason_needed", secretariat.MaxCorrectionReason))
+				return false
+			}
+
+			v.Minutes.TypeConclusion(v.saver.key.meetingID, p.item, p.conclusion.Text, typed, reason)
+			v.update()
+			v.text.SetCursor(cursor)
+			v.text.Focus()
+			return true
+		},
+	})
+}
+
+// appendAfter starts a new paragraph after a passage.
+func (v *editor) appendAfter(id string) {
+	v.added = protocol.AppendedPassageID(id)
+	v.update()
+	start := textedit.Position{Block: v.added}
+	if v.text.Text(v.added) != "" {
+		v.text.Replace(start, start, "\n")
+	}
+
+	v.text.SetCursor(start)
+	v.text.Focus()
+	v.added = ""
+}
+
+func (v *editor) menuAt(at textedit.Position) (out []widget.MenuItem) {
+	if p := v.part(at.Block); p.item != "" {
+		return v.marks.MenuItems(p.item, v.text.Text(p.id), at.Offset)
+	}
+
+	p := v.part(at.Block).passage()
+	add := func(icon icons.Name, labelKey string, run func()) {
+		out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(labelKey), Run: run})
+	}
+
+	if p.CanAppend {
+		add(icons.Plus, "official.add", func() { v.appendAfter(p.ID) })
+	}
+	if p.Edited && !p.IsAppended() && !p.NeedsReview() {
+		add(icons.Undo2, "editor.revert", func() { v.edit(p.ID, v.saver.edits.Revert) })
+	}
+	if p.Text != "" && !p.Orphaned {
+		add(icons.Trash2, "official.leave_out", func() { v.edit(p.ID, func(id string) { v.saver.edits.SetText(id, "") }) })
+	}
+
+	return out
+}
+
+// edit changes a passage and saves it at once.
+func (v *editor) edit(id string, change func(id string)) {
+	change(id)
+	v.saver.saveDraft()
+	v.saver.sync()
+	v.update()
+}
+
+// footer is what stands below a block.
+type footer struct {
+	model  footerModel
+	object fyne.CanvasObject
+}
+
+type footerModel struct {
+	// passages need a choice, or are edits that 0.1.0 made in a conclusion.
+	passages []textedits.Passage
+	notes    []string
+
+	item        meeting.ItemID
+	hasConflict bool
+	refusal     string
+	display     pane.DisplaySettings
+}
+
+func (m footerModel) isEmpty() bool {
+	return len(m.passages)+len(m.notes) == 0 && !m.hasConflict && m.refusal == ""
+}
+
+func (v *editor) footerOf(p part) footerModel {
+	m := footerModel{item: p.item, hasConflict: p.conclusion.HasConflict, display: pane.CurrentDisplaySettings()}
+	if p.conclusion.Err != nil {
+		m.refusal = i18n.ErrorMessage(p.conclusion.Err)
+	}
+
+	for _, passage := range p.passages {
+		if passage.NeedsReview() || (p.item != "" && passage.Edited) {
+			m.passages = append(m.passages, passage)
+		}
+	}
+
+	passage := p.passage()
+	if figures := passage.ChangedFigures(); passage.Edited && !passage.NeedsReview() && len(figures) > 0 {
+		m.notes = append(m.notes, i18n.T("official.changed_figures", strings.Join(figures, ", ")))
+	}
+	if passage.Style == "table" && p.id == v.at.block {
+		m.notes = append(m.notes, i18n.T("official.table"))
+	}
+	if at := passage.At.Local(); passage.Edited && !at.IsZero() && !passage.Orphaned {
+		m.notes = append(m.notes, i18n.T("official.changed", cmp.Or(passage.By, "?"), datefmt.Time(at), datefmt.Date(at)))
+	}
+
+	return m
+}
+
+func (v *editor) buildFooter(m footerModel) fyne.CanvasObject {
+	meetingID := v.saver.key.meetingID
+	column := widget.Column(6)
+	for _, note := range m.notes {
+		column.Add(widget.NewText(note, widget.StyleSecondary))
+	}
+
+	if m.hasConflict {
+		column.Add(widget.NewBanner(widget.BannerNotice, i18n.T("editor.both_kept"), i18n.T("editor.reviewed"), func() {
+			v.Shell.ShowCommandResult(v.Minutes.MarkReviewed(meetingID, m.item, ""))
+		}))
+	}
+
+	if m.refusal != "" {
+		column.Add(widget.NewBanner(widget.BannerError, i18n.Join(". ", i18n.T("editor.refused"), m.refusal), i18n.T("editor.discard"), func() {
+			v.Minutes.DiscardText(meetingID, m.item, "")
+			v.update()
+		}))
+	}
+
+	for _, p := range m.passages {
+		column.Add(v.buildReview(p))
+	}
+
+	return column
 }
 
 // editButton returns a button that applies an edit to a passage and saves it at once.
 func (v *editor) editButton(labelKey, id string, edit func(id string)) *widget.Button {
-	return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() {
-		edit(id)
-		v.saver.saveDraft()
-		v.saver.sync()
-		v.update()
-	})
-}
-
-// buildControls returns what is shown below the passage that is being edited.
-func (v *editor) buildControls(m controlsModel) fyne.CanvasObject {
-	p := m.passage
-	edits := v.saver.edits
-	var buttons []fyne.CanvasObject
-	if p.CanAppend {
-		buttons = append(buttons,
-			widget.NewButton(i18n.T("official.add"), widget.ButtonTinted, func() { v.appendAfter(p) }).WithIcon(icons.Plus),
-		)
-	}
-
-	if p.Edited && !p.IsAppended() && !p.NeedsReview() {
-		buttons = append(buttons, v.editButton("editor.revert", p.ID, edits.Revert).WithIcon(icons.Undo2))
-	}
-
-	if m.hasText {
-		buttons = append(buttons,
-			v.editButton("official.leave_out", p.ID, func(id string) { edits.SetText(id, "") }).WithIcon(icons.Trash2),
-		)
-	}
-
-	if figures := strings.Join(m.changedFigures, ", "); figures != "" && !p.NeedsReview() {
-		return widget.Column(
-			8,
-			widget.NewBanner(widget.BannerNotice, i18n.T("official.changed_figures", figures), "", nil),
-			widget.NewWrappingRow(8, buttons...),
-		)
-	} else if !p.NeedsReview() {
-		return widget.NewWrappingRow(8, buttons...)
-	}
-
-	return widget.Column(8, v.buildReview(p), widget.NewWrappingRow(8, buttons...))
+	return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() { v.edit(id, edit) })
 }
 
 // buildReview explains why a passage needs review, and offers the choices.
@@ -281,9 +364,19 @@ func (v *editor) buildReview(p textedits.Passage) fyne.CanvasObject {
 			WithColors(theme.CardBackground, theme.AccentColor)
 	}
 
+	copyText := widget.NewButton(i18n.T("editor.copy"), widget.ButtonTinted, func() { input.CopyText(p.Text) }).WithIcon(icons.Copy)
 	switch {
+	case p.Conclusion != "":
+		choices := []fyne.CanvasObject{copyText, v.editButton("editor.revert", p.ID, edits.Revert)}
+		if p.SourceChanged {
+			choices = append(choices, v.editButton("editor.keep", p.ID, edits.KeepMine))
+		}
+		caption := i18n.T("editor.printed_instead", display.Truncate(p.GeneratedText, maxLeftOutRunes))
+		if p.IsAppended() {
+			caption = i18n.T("editor.printed_too")
+		}
+		return panel(caption, cmp.Or(p.Text, i18n.T("official.left_out")), choices...)
 	case p.Orphaned:
-		copyText := widget.NewButton(i18n.T("editor.copy"), widget.ButtonTinted, func() { input.CopyText(p.Text) }).WithIcon(icons.Copy)
 		return panel(
 			i18n.T("editor.orphaned"),
 			p.Text,

@@ -4,6 +4,7 @@ package officialscreen
 
 import (
 	"bytes"
+	"cmp"
 	"image"
 	"image/draw"
 	_ "image/jpeg" // the server sends a scanned page as JPEG
@@ -36,11 +37,14 @@ type preview struct {
 	notice *pane.Component
 	object *fyne.Container
 
-	draft    *draftVersion // nil until show is called
-	revision int           // increases with each other draft
-	isBusy   bool
-	isClosed bool
-	err      error // of the latest request; nothing is fetched until the text changes or the user retries
+	draft      *draftVersion // nil until show is called
+	revision   int           // increases with each other draft
+	places     map[string]protocol.PassagePlace
+	followed   []string // see follow
+	shownPlace protocol.PassagePlace
+	isBusy     bool
+	isClosed   bool
+	err        error // of the latest request; nothing is fetched until the text changes or the user retries
 }
 
 func newPreview(host *pane.Host, key documentKey) *preview {
@@ -68,6 +72,20 @@ func (p *preview) show(draft draftVersion) {
 	}
 }
 
+// follow scrolls to the last of the passages that has a place, now and whenever that place changes. Until then, the user may scroll.
+func (p *preview) follow(passages []string) {
+	p.followed = passages
+	place := protocol.PassagePlace{Page: 1}
+	for _, id := range passages {
+		place = cmp.Or(p.places[id], place)
+	}
+
+	top := float32(place.Top) / protocol.PlaceScale
+	if len(passages) > 0 && place != p.shownPlace && p.list.revealPart(strconv.Itoa(place.Page-1), top) {
+		p.shownPlace = place
+	}
+}
+
 func (p *preview) reload() {
 	p.revision++
 	p.setError(nil)
@@ -92,7 +110,7 @@ func (p *preview) setPageCount(count int) {
 	for i := range rows {
 		rows[i] = row{key: strconv.Itoa(i), build: newSheet}
 	}
-	p.list.setRows(rows, "")
+	p.list.setRows(rows)
 }
 
 // fetchNext requests the first visible page that is out of date.
@@ -132,6 +150,9 @@ func (p *preview) receive(index int, version sheetVersion, reply protocol.DraftP
 				s.set(nil, sheetVersion{})
 			}
 		}
+
+		p.places = reply.Places
+		p.follow(p.followed)
 	}
 
 	p.isBusy = false

@@ -23,12 +23,8 @@ const (
 
 // row describes one row of a rowList.
 type row struct {
-	key string
-	// model must be comparable. The row is built again only when it changes.
-	model any
+	key   string
 	build func() fyne.CanvasObject
-	// live marks a row that updates itself and may have the focus. It is measured at each layout and never detached.
-	live bool
 }
 
 // builtRow is a row with its object and its place in the list.
@@ -39,7 +35,7 @@ type builtRow struct {
 }
 
 func (r *builtRow) heightFor(width float32) float32 {
-	if r.live || r.measuredWidth != width {
+	if r.measuredWidth != width {
 		r.height = widget.HeightFor(r.object, width)
 		r.measuredWidth = width
 	}
@@ -47,7 +43,7 @@ func (r *builtRow) heightFor(width float32) float32 {
 }
 
 // rowList is a scrolling column of rows with different heights. It caches the heights, and draws only the rows in
-// the viewport, so that the cost of a keystroke or a scroll step hardly depends on the length of the list.
+// the viewport, so that the cost of a scroll step hardly depends on the length of the list.
 type rowList struct {
 	fynewidget.BaseWidget
 	// view is the object to put on the screen.
@@ -87,14 +83,13 @@ func (v viewportLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 	v.list.placeRows(v.list.Size())
 }
 
-// setRows replaces the rows. The row with the key anchor keeps its position on the screen if it is visible. Otherwise
-// the first visible row does.
-func (l *rowList) setRows(rows []row, anchor string) {
+// setRows replaces the rows. The first visible row keeps its position on the screen.
+func (l *rowList) setRows(rows []row) {
 	old := make(map[string]*builtRow, len(l.rows))
 	var fixed *builtRow
 	for _, r := range l.rows {
 		old[r.key] = r
-		if l.isVisible(r) && (fixed == nil || r.key == anchor) {
+		if l.isVisible(r) && fixed == nil {
 			fixed = r
 		}
 	}
@@ -102,12 +97,12 @@ func (l *rowList) setRows(rows []row, anchor string) {
 	next := make([]*builtRow, len(rows))
 	for i, r := range rows {
 		next[i] = old[r.key]
-		if next[i] == nil || next[i].model != r.model {
+		if next[i] == nil {
 			next[i] = &builtRow{row: r, object: r.build()}
 		}
 	}
 
-	if slices.Equal(next, l.rows) && !slices.ContainsFunc(rows, func(r row) bool { return r.live }) {
+	if slices.Equal(next, l.rows) {
 		return
 	}
 
@@ -135,19 +130,24 @@ func (l *rowList) isVisible(r *builtRow) bool {
 	return r.top+r.height > l.scroll.Offset.Y && r.top < l.scroll.Offset.Y+l.scroll.Size().Height
 }
 
-// reveal scrolls the least distance that shows the row. If the row is higher than the viewport, it shows the top.
-func (l *rowList) reveal(key string) {
+// revealPart scrolls to a point of a row, given as a fraction of its height, unless the point is in the upper part of the viewport
+// already. It reports whether the row exists and the list is laid out.
+func (l *rowList) revealPart(key string, top float32) bool {
 	r := l.find(key)
-	if r == nil || l.scroll.Size().Height <= 0 {
-		return
+	view := l.scroll.Size().Height
+	if r == nil || view <= 0 {
+		return false
 	}
 
-	l.measure(l.Size().Width)
-	margin := theme.Scaled(listMarginY)
-	if y := max(0, min(max(l.scroll.Offset.Y, r.top+r.height+margin-l.scroll.Size().Height), r.top-margin)); y != l.scroll.Offset.Y {
-		l.scroll.Offset.Y = y
+	total := l.measure(l.Size().Width)
+	y := r.top + top*r.height
+	if y < l.scroll.Offset.Y || y > l.scroll.Offset.Y+view*3/4 {
+		l.scroll.Offset.Y = max(0, min(y-view/4, total-view))
 		l.scroll.Refresh()
+		l.placeRows(l.Size())
 	}
+
+	return true
 }
 
 func rowWidth(listWidth float32) float32 {
@@ -182,7 +182,7 @@ func (l *rowList) placeRows(size fyne.Size) {
 	var children []fyne.CanvasObject
 	width := rowWidth(size.Width)
 	for _, r := range l.rows {
-		if r.live || l.isVisible(r) {
+		if l.isVisible(r) {
 			render.Place(r.object, (size.Width-width)/2, r.top, width, r.height)
 			children = append(children, r.object)
 		}

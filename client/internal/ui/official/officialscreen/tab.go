@@ -108,7 +108,7 @@ func (t *tab) Refresh() {
 	t.setEditable(canEdit || t.saver.edits.HasUnsaved())
 
 	if t.editor != nil { // edits stay visible even if they cannot be saved
-		t.editor.refresh(t.meeting.Status.PendingCommands, t.Shell.IsCramped())
+		t.editor.refresh(t.meeting, t.Shell.IsCramped())
 	}
 
 	if t.textVersion != t.saver.textVersion && t.doc.view.State == official.Submitted {
@@ -174,7 +174,7 @@ func (t *tab) selectDocument(ref meeting.OfficialRef) {
 
 func (t *tab) setEditable(isEditable bool) {
 	if isEditable && t.editor == nil {
-		t.editor = newEditor(t.Env, t.saver, t.foot.Object())
+		t.editor = newEditor(t.Env, t.saver, t.foot.Object(), t.preview.follow)
 	} else if !isEditable && t.editor != nil {
 		t.editor.close()
 		t.editor = nil
@@ -223,6 +223,9 @@ func (t *tab) rebuildChanged(doc documentModel) {
 
 	if details.isEditing {
 		t.body.RebuildIfChanged("editor", t.editor.root.Object)
+		if changed {
+			t.editor.update() // the notices may be among its blocks
+		}
 	} else {
 		t.body.RebuildIfChanged(details, t.buildDetails)
 	}

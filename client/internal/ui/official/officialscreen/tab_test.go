@@ -18,7 +18,9 @@ import (
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/textedit"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
@@ -44,6 +46,7 @@ func TestPreviewFollowsTheSavedTextWithoutMovingOrTakingTheFocus(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		closeMeeting(r, severalPages, realPreview)
 		w := showMinutes(r, apptest.Secretary, onDesk)
+		tapPassage(w, chairLabel)
 		scroll := previewScroll(w)
 		w.Act(func() {
 			scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -previewPages(w)[0].Size().Height-60)})
@@ -52,7 +55,6 @@ func TestPreviewFollowsTheSavedTextWithoutMovingOrTakingTheFocus(t *testing.T) {
 		second := previewPages(w)[0]
 		before := second.Image
 
-		tapPassage(w, chairLabel)
 		field := w.Canvas.Focused()
 		r.TakeRequests()
 		w.Type(" Một")
@@ -205,7 +207,7 @@ func TestDocumentWithoutATabIsEditedOnItsOwnPage(t *testing.T) {
 		expectEditor := func(w *apptest.Window) {
 			r.T.Helper()
 			w.ExpectNoText(i18n.T("official.kind.opinion_request"))
-			if len(apptest.FindAll[*widget.Passage](w)) == 0 || len(previewPages(w)) == 0 || previewPages(w)[0].Image == nil {
+			if len(apptest.FindAll[*textedit.Editor](w)) == 0 || len(previewPages(w)) == 0 || previewPages(w)[0].Image == nil {
 				r.T.Errorf("want the text and its preview: %q", w.Texts())
 			}
 		}
@@ -278,7 +280,7 @@ func typeUnsavedConclusion(w *apptest.Window) {
 	w.Go(minutesHit)
 	w.Tap(budgetTitle)
 	press(w, "conclusion.mend")
-	w.Act(func() { openField(w).SetText("Thống nhất.") })
+	w.Act(func() { apptest.FindAll[*input.TextField](w)[0].SetText("Thống nhất.") })
 	w.Restart()
 }
 

@@ -70,7 +70,7 @@ func (t *tab) sideName(s side) string {
 
 func (t *tab) showSide(s side) {
 	if t.editor != nil && !t.isWide() {
-		t.editor.closePassage()
+		t.editor.leave()
 	}
 	t.side = s
 	t.Shell.Refresh()

@@ -293,7 +293,7 @@ func (t *tab) menu() (out []widget.MenuItem) {
 // correct opens the corrections of attendance and speakers.
 func (t *tab) correct() {
 	if editor := t.editor; editor != nil {
-		editor.closePassage()
+		editor.leave()
 		t.Shell.Go(route.RecordedAttendance{Meeting: t.meetingID})
 	}
 }
