@@ -217,6 +217,7 @@ func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *ances
 		l.report("a scrolled column ends at %.0f, below the window's %.0f", box.bottomRight.Y, l.window.bottomRight.Y)
 	}
 
+	parent.button = nil // a control that scrolls, such as the text editor, has more text than it shows
 	parent.clip = parent.clip.intersect(box)
 	parent.scrollsX = parent.scrollsX || s.Direction == container.ScrollHorizontalOnly || s.Direction == container.ScrollBoth
 	parent.scrollsY = parent.scrollsY || s.Direction != container.ScrollHorizontalOnly

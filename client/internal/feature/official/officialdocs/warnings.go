@@ -121,7 +121,7 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 			withUnsavedText = append(withUnsavedText, i.Number)
 		}
 
-		if v.Ref.Type == official.Notice && hasOutdatedTasks(v.Meeting, i.ID) {
+		if hasOutdatedTasks(v.Meeting, i.ID) {
 			out = append(out, Warning{Key: "issuing.outdated_tasks", List: i.Number, Conclusion: i.ID})
 		}
 	}

@@ -148,6 +148,9 @@ func (s *SentenceMarks) Settle(item meeting.ItemID, text string) {
 	}
 }
 
+// IsRewording reports whether the user is changing a marked sentence, so that a warning about its task would be premature.
+func (s *SentenceMarks) IsRewording() bool { return len(s.typed) > 0 }
+
 // MenuItems returns the actions on the sentence at an offset.
 func (s *SentenceMarks) MenuItems(item meeting.ItemID, text string, offset int) (out []widget.MenuItem) {
 	sentence, marks, ok := s.sentenceAt(item, text, offset)
@@ -263,6 +266,6 @@ func (s *SentenceMarks) ask(m task.Mark) {
 		widget.NewText(help, widget.StyleSecondary),
 	)
 
-	dialog = widget.NewDialog(widget.NewScroll(content), 640).WithFooter(buttons...)
+	dialog = widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, content)), 640).WithFooter(buttons...)
 	dialog.ShowOn(s.env.Shell.Window.Canvas())
 }

@@ -183,7 +183,9 @@ func TestTypingInTheNoticeWritesTheConclusion(t *testing.T) {
 		w.PressKey(fyne.KeyReturn)
 		r.Wait(2 * saveDelay)
 		w.Type(assignment)
-		w.Act(func() { textEditor(w).TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyG, Modifier: fyne.KeyModifierShortcutDefault}) })
+		w.Act(func() {
+			textEditor(w).TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyG, Modifier: fyne.KeyModifierShortcutDefault})
+		})
 		r.Wait(saveDelay)
 		if got := budgetConclusionOf(r).Text; got != "Đồng ý.\n"+assignment || onlyTask(r).Description != assignment {
 			r.T.Errorf("the conclusion is %q", got)

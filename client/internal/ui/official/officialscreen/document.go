@@ -40,6 +40,7 @@ type document struct {
 	pages  *readerscreen.Page // nil if there is no file
 
 	reloadWhenShown bool // a screen that can change the text was opened on top
+	isRewording     bool // see taskscreen.SentenceMarks.IsRewording
 }
 
 // documentModel is everything that is shown of a document.
@@ -96,7 +97,7 @@ func (v *document) load() documentModel {
 	v.vacancies = v.Official.Vacancies(v.meetingID)
 	unsaved := minutesscreen.UnsavedConclusions(v.Env, v.meetingID)
 	v.warnings = v.view.Warnings(v.Agenda.Meeting(v.meetingID).Items, unsaved, func(id string, item meeting.ItemID) bool {
-		return taskscreen.HasOutdatedTasks(v.Env, id, item)
+		return !v.isRewording && taskscreen.HasOutdatedTasks(v.Env, id, item)
 	})
 	return v.documentModel
 }

@@ -64,7 +64,7 @@ func expectStored(r *apptest.Room, id, want string) {
 // orphaned leaves an edit of a note that no longer exists.
 func orphaned(r *apptest.Room) {
 	editElsewhere(r, spokenNote, "Thống nhất chủ trương.")
-	r.Do(apptest.Secretary, meeting.RemoveNote{Item: apptest.BudgetItem, Note: "note"})
+	r.Do(apptest.Secretary, meeting.RemoveNote{Item: apptest.BudgetItem, Note: "note", Replaces: text.BaseOf(spokenNote)})
 }
 
 // sourceChanged leaves an edit of a note that has changed since.
@@ -294,7 +294,9 @@ func TestSelectionAndUndoSpanPassages(t *testing.T) {
 		secretary := findPassage(r, "Thư ký:")
 		e := textEditor(w)
 		tapPassage(w, chairLabel)
-		w.Act(func() { e.Select(textedit.Position{Block: chair.ID, Offset: 8}, textedit.Position{Block: secretary.ID, Offset: 8}) })
+		w.Act(func() {
+			e.Select(textedit.Position{Block: chair.ID, Offset: 8}, textedit.Position{Block: secretary.ID, Offset: 8})
+		})
 		w.PressKey(fyne.KeyBackspace)
 		r.Wait(3 * saveDelay)
 		expectStored(r, chair.ID, chairLabel)

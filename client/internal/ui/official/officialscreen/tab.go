@@ -103,6 +103,7 @@ func (t *tab) Refresh() {
 	}
 
 	t.updateSelection()
+	t.doc.isRewording = t.editor != nil && t.editor.marks.IsRewording()
 	model := t.doc.load()
 	canEdit := t.doc.view.IsGenerated && t.doc.view.Approved.At.IsZero() && t.hasText()
 	t.setEditable(canEdit || t.saver.edits.HasUnsaved())

@@ -18,9 +18,9 @@ import (
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/textedit"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
@@ -176,7 +176,7 @@ func TestNoticePointsToTasksThatAreNotAssignedOrOutdated(t *testing.T) {
 		})
 		w.ExpectNoText(reminder, i18n.T("issuing.outdated_tasks", "2"))
 
-		r.Do(apptest.Chair, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: "Giao Sở Tài chính lập lại toàn bộ hồ sơ."})
+		concludeBudget(r, "Giao Sở Tài chính lập lại toàn bộ hồ sơ.")
 		w.ExpectText(i18n.T("issuing.outdated_tasks", "2"))
 	})
 }
