@@ -32,7 +32,8 @@ func (d requestedDraft) passagesToEdit() []decree30.Passage {
 
 		wasConsidered := item.Outcome == meeting.Finished || item.Outcome == meeting.Unfinished
 		if wasConsidered && item.Conclusion.Text == "" && slices.Contains(covered, item.ID) && place >= 0 {
-			out = slices.Insert(out, place, decree30.Passage{ID: section + "conclusion", Kind: decree30.KindText, Conclusion: string(item.ID)})
+			empty := decree30.Passage{ID: section + "conclusion", Kind: decree30.KindText, Conclusion: string(item.ID)}
+			out = slices.Insert(out, place, empty)
 		}
 	}
 

@@ -86,7 +86,7 @@ func TestAnnulledSecretVoteCanStillBeVerified(t *testing.T) { // [Q20]
 	}
 }
 
-func TestApprovedNoticeKeepsItsTasks(t *testing.T) { // [H31] [Z8]
+func TestNoticeDoesNotDependOnTasks(t *testing.T) { // [H31] [Z8]
 	f := newOfficialFixture(t, servertest.New(t))
 	socket := f.chair.connect()
 	sent := 0
@@ -126,7 +126,7 @@ func TestApprovedNoticeKeepsItsTasks(t *testing.T) { // [H31] [Z8]
 	f.room.AdvanceClock(time.Second)
 	send(task.SetDue{Ref: public.Ref, Due: "2040-03-15"}, task.Withdraw{Ref: public.Ref, Text: "Thôi"}, assign("later", "open"))
 	wantTexts(t, f.secretary.wordText(t, protocol.GetOfficialDraft.At(testMeetingID, "notice.docx").Path),
-		"Việc public", "15/02/2040", "!Việc mistake", "!Việc restricted", "!Việc later")
+		"!Việc public", "!Việc mistake", "!Việc restricted", "!Việc later")
 	if f.status(f.secretary, ref).Outdated {
 		t.Error("the progress of a task changed the approved notice")
 	}

@@ -102,7 +102,7 @@ func TestNotesOnTheMinutesAreListedAndExported(t *testing.T) { // [H24b] [W7]
 		t.Errorf("exported %s as %s", describeStrokes(strokes), name)
 	}
 
-	f.mustEdit("phương án 1", "Chọn phương án một")
+	f.mustEdit("Chủ tọa:", "Chủ tọa: người khác.")
 	submit()
 	expect("đã được thay", "bí mật n")
 }

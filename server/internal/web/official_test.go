@@ -20,6 +20,7 @@ import (
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 var (
@@ -250,15 +251,18 @@ func TestMinutesFromDraftToIssuedOnPaper(t *testing.T) { // [O4] [O5] [O7] [O9]
 func TestApprovalIsRefusedAfterTextOrFactsChange(t *testing.T) { // [O5]
 	f := newOfficialFixture(t, servertest.New(t))
 	submit := protocol.SubmitOfficial{Version: 1}
-	changeConclusion := func(number int) {
-		f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: fmt.Sprint("Thống nhất phương án ", number)})
-		f.chair.runCommand(testMeetingID, meeting.ApproveConclusion{Item: "open", Number: number})
+	var note string
+	changeNote := func(number int) {
+		seen := text.BaseOf(note)
+		note = fmt.Sprint("Đề nghị phương án ", number)
+		f.secretary.runCommand(testMeetingID, meeting.WriteNote{Item: "open", Note: "opinion", Text: note, Replaces: seen})
 	}
+
 	var read protocol.OfficialFile
 	for _, change := range []func(){
-		func() { changeConclusion(2) },
+		func() { changeNote(2) },
 		func() { f.mustEdit("phương án 2", "Chọn phương án hai") },
-		func() { changeConclusion(3) }, // under the edited passage, so the printed text stays the same
+		func() { changeNote(3) }, // under the edited passage, so the printed text stays the same
 	} {
 		read = protocol.OfficialFile{Version: 1, Hash: f.step(f.secretary, minutesRef, "/submit", submit).File.Hash}
 		if f.status(f.chair, minutesRef).Outdated {

@@ -96,7 +96,8 @@ func TestTaskFollowsItsSentence(t *testing.T) {
 		}
 
 		notice := apptest.Fetch(r, apptest.Secretary, protocol.GetOfficialText.At(apptest.MeetingID, string(official.Notice)))
-		if n := len(slices.DeleteFunc(notice.Passages, func(p protocol.Passage) bool { return !strings.Contains(p.Text, "phân bổ") })); n != 1 {
+		stating := slices.DeleteFunc(notice.Passages, func(p protocol.Passage) bool { return !strings.Contains(p.Text, "phân bổ") })
+		if n := len(stating); n != 1 {
 			r.T.Errorf("the notice states the task %d times", n)
 		}
 
@@ -223,7 +224,8 @@ func TestApprovedConclusionAsksForAReason(t *testing.T) {
 		w.Act(w.Button(i18n.T("editor.correct")).OnPress)
 		w.Type(" tháng 11.")
 		r.Wait(2 * saveDelay)
-		if c, _ := r.State().Contents[apptest.ReportItem].Conclusion(); c.Text != "Thống nhất báo cáo tháng 11." || c.Reason != "Ghi thiếu" {
+		c, _ := r.State().Contents[apptest.ReportItem].Conclusion()
+		if c.Text != "Thống nhất báo cáo tháng 11." || c.Reason != "Ghi thiếu" {
 			r.T.Errorf("%+v", c)
 		}
 	})

@@ -261,7 +261,8 @@ func TestChairReturnsADraftWithMarks(t *testing.T) {
 		secondPage := i18n.T("reader.page_short", 2, file.Pages)
 		w = showMinutes(r, apptest.Secretary, onDesk)
 		press(w, "editor.marks")
-		w.ExpectText(i18n.T("issuing.see_marks"), chairLabel, secondPage)
+		w.ExpectText(i18n.T("issuing.see_marks"), secondPage)
+		tapPassage(w, chairLabel)
 
 		w = r.Open(apptest.Secretary)
 		w.Go(route.ListedOfficialDocument{Meeting: apptest.MeetingID, Ref: minutesRef, Page: 2})

@@ -56,7 +56,8 @@ func (p part) needsReview() bool {
 
 // isWithheld reports whether the part has text that is not sent until the user chooses.
 func (p part) isWithheld() bool {
-	return p.conclusion.Err != nil || slices.ContainsFunc(p.passages, func(x textedits.Passage) bool { return x.Conflict || x.ErrorCode != "" })
+	return p.conclusion.Err != nil ||
+		slices.ContainsFunc(p.passages, func(x textedits.Passage) bool { return x.Conflict || x.ErrorCode != "" })
 }
 
 func (v *editor) indexOf(id string) int {
@@ -333,7 +334,8 @@ func (v *editor) buildFooter(m footerModel) fyne.CanvasObject {
 	}
 
 	if m.refusal != "" {
-		column.Add(widget.NewBanner(widget.BannerError, i18n.Join(". ", i18n.T("editor.refused"), m.refusal), i18n.T("editor.discard"), func() {
+		message := i18n.Join(". ", i18n.T("editor.refused"), m.refusal)
+		column.Add(widget.NewBanner(widget.BannerError, message, i18n.T("editor.discard"), func() {
 			v.Minutes.DiscardText(meetingID, m.item, "")
 			v.update()
 		}))

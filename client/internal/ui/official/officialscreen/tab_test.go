@@ -83,7 +83,8 @@ func TestFailedPreviewIsRetriedOnRequest(t *testing.T) {
 		closeMeeting(r)
 		r.Intercept(protocol.GetDraftPage, func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
 		w := showMinutes(r, apptest.Secretary, onDesk)
-		w.ExpectText(i18n.T("editor.preview_failed"), chairLabel)
+		w.ExpectText(i18n.T("editor.preview_failed"))
+		tapPassage(w, chairLabel)
 
 		r.Intercept(protocol.GetDraftPage, nil)
 		press(w, "common.retry")
@@ -160,7 +161,7 @@ func TestNoticePointsToTasksThatAreNotAssignedOrOutdated(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		const sentence = "Giao Sở Tài chính hoàn thiện hồ sơ."
 		closeMeeting(r)
-		r.Do(apptest.Chair, meeting.RecordConclusion{Item: apptest.BudgetItem, Text: sentence})
+		concludeBudget(r, sentence)
 		reminder := i18n.T("issuing.lacks_tasks", "2")
 		w := showMinutes(r, apptest.Secretary, onDesk)
 		w.ExpectNoText(reminder)
