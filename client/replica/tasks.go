@@ -91,6 +91,10 @@ func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error)
 	case task.Amend:
 		w.Helpers = r.partiesFromRoster(w.Helpers)
 		c = w
+	case task.EnterResult:
+		if t, _ := r.tasks.predictedTasks.Task(w.Task); !t.MayActAsAssigner(a.Person) && t.Assignee.Person != a.Person {
+			return nil, nil // only the server knows whether the user is a secretary of the task's meeting
+		}
 	case task.TakeOver:
 		w.By = r.partyFromRoster(task.Party{Person: r.options.Person})
 		c = w

@@ -233,7 +233,7 @@ func (t *Tasks) LatestReports(ctx context.Context, tasks []task.Task) (map[task.
 			return nil, err
 		}
 		for _, step := range append([]task.HistoryStep{full.Result}, full.Steps...) {
-			isReport := step.Kind == (task.Reported{}).Kind() || (step.Kind == (task.TaskSubmitted{}).Kind() && step.ID == full.Result.ID)
+			isReport := step.Kind == (task.Reported{}).Kind() || (step.Kind == full.Result.Kind && step.ID == full.Result.ID)
 			hasContent := step.Text != "" || len(step.Files) > 0
 			if isReport && hasContent && !step.At.Before(out[row.ID].At) {
 				out[row.ID] = step

@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
@@ -81,7 +82,8 @@ func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command str
 
 // taskRowOf returns the row that represents a task in the task index. The row omits the task's progress history.
 func taskRowOf(t task.Task) (TaskRow, error) {
-	t.Result = task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.ReportedDoneAt()}
+	doneAt := entry.Source{At: t.Result.Entry.At}
+	t.Result = task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.ReportedDoneAt(), Entry: doneAt}
 	t.Steps = nil
 
 	row := TaskRow{

@@ -26,6 +26,12 @@ type taskResolver struct {
 // meeting's secretary may assign tasks on behalf of that meeting's chairs.
 func (r *taskResolver) taskActor(ctx context.Context, person roster.Person, c task.Command) (task.Actor, error) {
 	a := task.Actor{Person: person.ID, IsRoomSecretary: person.IsSecretary(), MayAssign: person.IsSecretary()}
+	if c, ok := c.(task.EnterResult); ok {
+		var err error
+		a.MayAssignFor, err = r.assignerRepresentedBy(ctx, person.ID, c.Task)
+		return a, err
+	}
+
 	assign, ok := c.(task.Assign)
 	if !ok {
 		return a, nil
@@ -57,6 +63,32 @@ func (r *taskResolver) taskActor(ctx context.Context, person roster.Person, c ta
 	open, err := r.log.Tasks(ctx, TaskFilter{Assigner: string(assigner), OnlyOpen: true})
 	a.OpenTasks = len(open)
 	return a, err
+}
+
+// assignerRepresentedBy returns the assigner of a top-level task, if that is a chair of the meeting that the task comes from, and
+// person is a secretary of that meeting who sees the task's item. Otherwise it returns nobody.
+func (r *taskResolver) assignerRepresentedBy(ctx context.Context, person roster.PersonID, id task.ID) ([]roster.PersonID, error) {
+	if id == "" {
+		return nil, nil // the filter would select all tasks
+	}
+
+	rows, err := r.log.Tasks(ctx, TaskFilter{Task: string(id)})
+	if err != nil {
+		return nil, err
+	}
+
+	found, err := DecodeTasks(rows)
+	if err != nil || len(found) == 0 || found[0].Parent != "" || found[0].Source.Meeting == "" {
+		return nil, err
+	}
+
+	t := found[0]
+	s, err := r.actors.committedStateOf(ctx, t.Source.Meeting)
+	isSecretary := s.People[person].HasRole(meeting.Secretary) && (t.Source.Item == "" || s.MaySeeItem(person, t.Source.Item))
+	if err != nil || !isSecretary || s.IsUnitDraft || !s.People[t.Assigner.Person].HasRole(meeting.Chair) {
+		return nil, err
+	}
+	return []roster.PersonID{t.Assigner.Person}, nil
 }
 
 // fillTrustedTaskFields overwrites the command fields for which the server does not trust the client's values. It takes

@@ -31,6 +31,7 @@ func sampleCommands() []task.Command {
 		task.Reassign{Ref: taskRef, Step: "s5", To: newParty(junior), Text: "Đi công tác"},
 		task.Decline{Ref: taskRef, Request: "wish", Text: "Cần đúng hạn"},
 		task.Submit{Ref: taskRef, Message: newMessage("s6", "Đã trình")},
+		task.EnterResult{Ref: taskRef, Message: newMessage("s7", "Đã xong")},
 		task.Confirm{Ref: taskRef, Result: "result"},
 		task.Return{Ref: taskRef, Result: "result", Text: "Thiếu phụ lục"},
 		task.Withdraw{Ref: taskRef, Text: "Không cần nữa"},

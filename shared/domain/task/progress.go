@@ -90,7 +90,8 @@ func (c Ask) WithFiles(files []File) Command {
 }
 
 func (c Ask) decide(d *decision) error {
-	if d.task.IsFinished() {
+	isObjection := d.task.HasEnteredResult() && d.actor.Person == d.task.Assignee.Person
+	if d.task.IsFinished() && !isObjection {
 		return newRefusal(meeting.BadState, string(d.task.State))
 	}
 	return d.emitMessage(c.Message, func(m Message) Body { return Asked{c.Ref, m} })

@@ -53,6 +53,9 @@ func genCommand(t *rapid.T) task.Command {
 	case 9:
 		return task.Decline{Ref: on, Request: said.Step, Text: text}
 	case 10, 11:
+		if rapid.Bool().Draw(t, "entered") {
+			return task.EnterResult{Ref: on, Message: said, Last: task.StepID(id("", "s1", "s2", "s3"))}
+		}
 		return task.Submit{Ref: on, Message: said, Last: task.StepID(id("", "s1", "s2", "s3"))}
 	case 12:
 		return task.Confirm{Ref: on, Result: task.StepID(id("", "s1", "s2", "s3"))}

@@ -41,7 +41,7 @@ func (c Submit) decide(d *decision) error {
 
 	last := d.task.Result
 	switch {
-	case d.task.State == Submitted && c.matches(last):
+	case d.task.State == Submitted && c.matches(last) && !d.task.HasEnteredResult():
 		return nil
 	case d.task.IsFinished(), d.task.State != Submitted && c.Last != last.ID:
 		isEmpty := c.Text == "" && len(c.Files) == 0

@@ -24,14 +24,14 @@ func WorkdaysLeft(t Task, c workday.Index, at time.Time) (days int, ok bool) {
 	return c.WorkdayNumberAt(day.AddDate(0, 0, -1)) + 1 - c.WorkdayNumberAt(at), true
 }
 
-// CompletedAt returns when a submitted or confirmed task was completed: the time of its submission, or else of its
-// confirmation. It is zero for other tasks.
+// CompletedAt returns when a submitted or confirmed task was completed: the time that an entered result states, or that of
+// its submission, or else of its confirmation. It is zero for other tasks.
 func (t Task) CompletedAt() time.Time {
 	switch {
 	case t.State != Submitted && t.State != Confirmed:
 		return time.Time{}
 	case !t.ReportedDoneAt().IsZero():
-		return t.Result.At
+		return cmp.Or(t.Result.Entry.At, t.Result.At)
 	}
 	return t.Since
 }

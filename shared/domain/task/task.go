@@ -13,6 +13,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
@@ -140,6 +141,8 @@ type HistoryStep struct {
 	Files []File    `json:"files,omitempty"`
 	Due   string    `json:"due,omitempty"`
 	To    Party     `json:"to,omitzero"`
+	// Entry is set for ResultEntered.
+	Entry entry.Source `json:"entry,omitzero"`
 }
 
 // Task is the state of a task after its last event. It is immutable: Apply never modifies its argument.
@@ -178,7 +181,7 @@ type Task struct {
 	DueChanged bool `json:"due_changed,omitempty"`
 	// FormerAssignees lists the previous assignees, oldest first.
 	FormerAssignees []PersonID `json:"former_assignees,omitempty"`
-	// Result is the assignee's latest report that the task is done.
+	// Result is the assignee's latest report that the task is done, which somebody may have entered for them.
 	Result HistoryStep `json:"result,omitzero"`
 	// Rules holds the reminder rules that the assigner set. Nil means that the room's rules apply.
 	Rules *ReminderRules `json:"rules,omitempty"`

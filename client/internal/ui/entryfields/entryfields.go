@@ -60,7 +60,7 @@ type scanState struct {
 
 // New creates the fields.
 func New(env shell.Env, o Options) *Fields {
-	f := &Fields{env: env, options: o, openedAt: env.Device.Now(), scanRow: pane.NewComponent()}
+	f := &Fields{env: env, options: o, openedAt: serverTime(env), scanRow: pane.NewComponent()}
 	f.state.evidence = cmp.Or(o.Evidence, entry.Seen)
 
 	var objects []fyne.CanvasObject
@@ -77,6 +77,9 @@ func New(env shell.Env, o Options) *Fields {
 	f.object = widget.Column(theme.Gap, append(objects, f.scanRow.Object())...)
 	return f
 }
+
+// serverTime returns the present by the clock that judges an entry.
+func serverTime(env shell.Env) time.Time { return env.Device.SessionView().Now(env.Device.Now()) }
 
 // Object returns the fields, one below the other.
 func (f *Fields) Object() fyne.CanvasObject { return f.object }
@@ -191,7 +194,7 @@ func (f *Fields) Source() (entry.Source, bool) {
 	}
 
 	source.At = f.statedTime()
-	if source.At.Sub(f.env.Device.Now()) > entry.MaxClockLead {
+	if source.At.Sub(serverTime(f.env)) > entry.MaxClockLead {
 		return source, showError(f.date, i18n.T("entry.in_future"))
 	}
 	return source, true
@@ -199,7 +202,7 @@ func (f *Fields) Source() (entry.Source, bool) {
 
 // statedTime returns the time in the valid inputs, or zero if they are as they were at first. A date alone stands for its noon.
 func (f *Fields) statedTime() time.Time {
-	day, _ := form.ParseDate(f.date.Value(), f.env.Device.Now())
+	day, _ := form.ParseDate(f.date.Value(), serverTime(f.env))
 	minute := 12 * 60
 	isUnchanged := form.FormatDate(day.AtMinuteOfDay(minute)) == form.FormatDate(f.openedAt)
 	if f.clock != nil {
@@ -226,12 +229,17 @@ func Describe(e entry.Entry, byName string) string {
 		return ""
 	}
 
-	evidence := ""
-	switch e.Evidence {
+	enteredAt := form.FormatTimeOfDay(e.EnteredAt) + " " + form.FormatDate(e.EnteredAt)
+	return i18n.Join(", ", i18n.T("entry.entered_by", byName, enteredAt), EvidenceText(e.Evidence))
+}
+
+// EvidenceText returns words such as "theo giấy", or "" for a fact that the secretary has seen.
+func EvidenceText(e entry.Evidence) string {
+	switch e {
 	case entry.Paper:
-		evidence = i18n.T("entry.from_paper")
+		return i18n.T("entry.from_paper")
 	case entry.Phone:
-		evidence = i18n.T("entry.by_phone")
+		return i18n.T("entry.by_phone")
 	}
-	return i18n.Join(", ", i18n.T("entry.entered_by", byName, form.FormatTimeOfDay(e.EnteredAt)+" "+form.FormatDate(e.EnteredAt)), evidence)
+	return ""
 }

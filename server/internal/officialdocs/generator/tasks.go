@@ -207,7 +207,12 @@ func (t TaskList) reportText(id task.ID) string {
 		words = append(words[:maxReportWords], "… (xem tiếp trong ứng dụng)")
 	}
 
-	return ". Báo cáo ngày " + datefmt.Date(step.At.In(workday.VietnamTimeZone)) + ": " + strings.Join(words, " ")
+	day := datefmt.Date(step.At.In(workday.VietnamTimeZone))
+	if doneAt := step.Entry.At; !doneAt.IsZero() {
+		day += " (do người khác ghi thay; hoàn thành ngày " + datefmt.Date(doneAt.In(workday.VietnamTimeZone)) + ")"
+	}
+
+	return ". Báo cáo ngày " + day + ": " + strings.Join(words, " ")
 }
 
 // maxReportWords keeps a row of the table well within one page.

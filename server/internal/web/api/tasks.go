@@ -94,6 +94,7 @@ func (h *TaskHandler) listMeetingTasks(r httpx.Request) (protocol.MeetingTasks, 
 				Source:      t.Source,
 				AssignedAt:  t.AssignedAt,
 				Since:       t.Since,
+				Result:      task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind}, // for task.EnterResult
 			})
 		}
 	}

@@ -49,6 +49,7 @@ var (
 	AcceptTask        = Kind{"inbox.accept_task", icons.ListChecks}
 	ReworkTask        = Kind{"task.did.returned", icons.Undo2}
 	ReportOnTask      = Kind{"inbox.report_on_task", icons.ListChecks}
+	ReadResult        = Kind{"inbox.read_result", icons.ListChecks} // that somebody entered for the user
 	ConfirmTask       = Kind{"inbox.confirm_task", icons.ListChecks}
 	DecideOnTask      = Kind{"inbox.decide_on_task", icons.ListChecks} // a question, a request, or a person who has left
 	SubmitOfficial    = Kind{"inbox.submit_official", icons.FilePenLine}
@@ -248,7 +249,7 @@ func (s Sources) submissionRows() (out []Row) {
 func (s Sources) taskRows() (out []Row) {
 	for _, list := range [][]tasks.TaskRow{s.Tasks.AssignedToUser, s.Tasks.AssignedByUser} {
 		for i := range list {
-			if t := &list[i]; t.NeedsAction || wasJustReturned(t) || needsReport(t, s.Meetings.Today) {
+			if t := &list[i]; t.NeedsAction || wasJustReturned(t) || hasUnreadResult(t) || needsReport(t, s.Meetings.Today) {
 				out = append(out, taskRow(t))
 			}
 		}
@@ -285,6 +286,12 @@ func taskRow(t *tasks.TaskRow) Row {
 	case wasJustReturned(t):
 		row.Kind = ReworkTask
 		row.Source = t.Assigner.Name
+	case hasUnreadResult(t):
+		row.Kind = ReadResult
+		row.Source = t.Assigner.Name
+		row.Due = time.Time{}
+	case t.IsFinished():
+		row.Due = time.Time{}
 	case !t.NeedsAction:
 		row.Kind = ReportOnTask
 		row.Source = t.Assigner.Name
@@ -352,6 +359,10 @@ func (s Sources) updateRows() (out []Row) {
 func endOfDay(day string) time.Time {
 	t, _ := time.ParseInLocation(time.DateTime, day+" 23:59:59", time.Local)
 	return t
+}
+
+func hasUnreadResult(t *tasks.TaskRow) bool {
+	return t.IsAssignee && t.HasUnseenChange && t.HasEnteredResult()
 }
 
 // wasJustReturned reports whether the latest step sent the user's result back.

@@ -81,6 +81,20 @@ func (svc *Service) fetchMeetingTasks(meetingID string, entry *meetingTasks) {
 	})
 }
 
+// showEnteredResult updates the fetched lists until the next fetch, because the device gets no events for their tasks.
+func (svc *Service) showEnteredResult(c task.EnterResult) {
+	svc.mu.Lock()
+	for _, entry := range svc.meetingTasks {
+		if at := slices.IndexFunc(entry.tasks, func(t task.Task) bool { return t.ID == c.Task }); at >= 0 {
+			entry.tasks = slices.Clone(entry.tasks)
+			entry.tasks[at].State = task.Submitted
+			entry.tasks[at].Result = task.HistoryStep{ID: c.Step, Kind: task.ResultEntered{}.Kind()}
+		}
+	}
+	svc.mu.Unlock()
+	svc.device.MarkChanged()
+}
+
 // findMeetingTask looks for a task in the lists that MeetingTasks has fetched.
 func (svc *Service) findMeetingTask(id task.ID) (found task.Task, ok bool) {
 	svc.mu.Lock()
@@ -106,6 +120,7 @@ func (s taskRowContext) buildReadOnlyRow(t task.Task) TaskRow {
 		Overdue:          r.Overdue,
 		DaysFromDeadline: r.DaysFromDeadline,
 		NeedsRevision:    r.NeedsRevision,
+		CanEnterResult:   r.CanEnterResult,
 		IsReadOnly:       true,
 	}
 }

@@ -42,6 +42,9 @@ type savedReadState struct {
 	Removed map[task.ID]string `json:"removed,omitempty"`
 }
 
+// enteredResultNoticePeriod is how long a result that was entered for the user is new even on a new device.
+const enteredResultNoticePeriod = 30 * 24 * time.Hour
+
 // newSeenPredicate returns a function that reports whether the user has seen a task's current state. On a new device,
 // existing changes count as seen.
 func (m *seenTaskTracker) newSeenPredicate(login *device.Login, v session.View, now time.Time) func(task.Task) bool {
@@ -67,7 +70,8 @@ func (m *seenTaskTracker) newSeenPredicate(login *device.Login, v session.View, 
 			return true
 		}
 		mark, ok := saved.Tasks[x.ID]
-		return !x.UpdatedAt.After(saved.Since) || (ok && !x.UpdatedAt.After(mark))
+		isEnteredForUser := x.HasEnteredResult() && x.Assignee.Person == v.Me.ID && now.Sub(x.Result.At) < enteredResultNoticePeriod
+		return (!x.UpdatedAt.After(saved.Since) && !isEnteredForUser) || (ok && !x.UpdatedAt.After(mark))
 	}
 }
 

@@ -14,10 +14,12 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
+	"phonghop/shared/protocol"
 )
 
 // TaskRow is a task with flags computed for the current user.
@@ -42,6 +44,8 @@ type TaskRow struct {
 	HasUnseenChange bool
 	// NeedsRevision is true if the task is outdated. It is false while its meeting is not loaded.
 	NeedsRevision bool
+	// CanEnterResult is true if the user may enter the assignee's result, even in a row that IsReadOnly.
+	CanEnterResult bool
 	// IsReadOnly is true for a row of MeetingTasks.
 	IsReadOnly bool
 }
@@ -225,9 +229,11 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 
 	r.NeedsRevision = t.IsOutdated(s.view.Meetings[t.Source.Meeting].Contents[t.Source.Item].Conclusions)
 	if t.IsFinished() {
+		r.NeedsAction = r.IsApprover && !t.Question.IsZero() // an objection to an entered result
 		return r
 	}
 
+	r.CanEnterResult = t.AcceptsEnteredResult() && !r.IsAssignee && (r.IsApprover || s.isSecretaryOfAssigner(t))
 	r.CanAssignSubtasks = canAssignSubtasks(t, me)
 	r.CanTakeOver = canTakeOver(t, s.view.Me)
 	asked := !t.Question.IsZero() || !t.Extension.IsZero() || !t.Reassignment.IsZero()
@@ -242,6 +248,18 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	}
 
 	return r
+}
+
+// isSecretaryOfAssigner reports whether the user is a secretary of the meeting that a top-level task comes from. If that meeting is
+// loaded, the assigner must be one of its chairs.
+func (s taskRowContext) isSecretaryOfAssigner(t task.Task) bool {
+	m := s.view.Meetings[t.Source.Meeting]
+	if t.Parent != "" || t.Source.Meeting == "" || (m.Exists() && !m.People[t.Assigner.Person].HasRole(meeting.Chair)) {
+		return false
+	}
+	return slices.ContainsFunc(s.view.List.Meetings, func(listed protocol.MeetingSummary) bool {
+		return listed.ID == t.Source.Meeting && slices.Contains(listed.Roles, string(meeting.Secretary))
+	})
 }
 
 func buildBoard(s taskRowContext) Board {
@@ -447,6 +465,20 @@ func (svc *Service) SetTaskDeadline(id task.ID, dueDate, text string) error {
 func (svc *Service) SubmitTaskResult(id task.ID, text string, files ...task.File) error {
 	x, _ := svc.device.SessionView().Tasks.Task(id)
 	return svc.device.SubmitTask(task.Submit{Ref: task.Ref{Task: id}, Message: NewMessage(text, files...), Last: x.Result.ID})
+}
+
+// EnterTaskResult enters, for the assignee, that the task in r is done.
+func (svc *Service) EnterTaskResult(r TaskRow, text string, source entry.Source) error {
+	c := task.EnterResult{Ref: task.Ref{Task: r.ID}, Message: NewMessage(text), Entry: source, Last: r.Result.ID}
+	if source.Scan.Hash != "" {
+		c.Files = []task.File{{Hash: source.Scan.Hash, Name: source.Scan.Name}}
+	}
+
+	err := svc.device.SubmitTask(c)
+	if err == nil && r.IsReadOnly {
+		svc.showEnteredResult(c)
+	}
+	return err
 }
 
 // ConfirmTaskComplete marks the task as complete, approving the result shown in r, if any.

@@ -71,7 +71,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 		})
 	}
 
-	if !r.IsApprover || r.IsFinished() {
+	if !r.IsApprover || (r.IsFinished() && r.Question.IsZero()) {
 		return out, next
 	}
 
@@ -82,7 +82,11 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 
 	if r.State == task.Submitted {
 		files = r.Result.Files
-		panel(i18n.T("task.judge", v.authorName(r.Result.By)), r.Result.Text,
+		title := i18n.T("task.judge", v.authorName(r.Result.By))
+		if r.HasEnteredResult() {
+			title = i18n.T("task.entered_for", v.authorName(r.Result.By), r.Assignee.Name)
+		}
+		panel(title, i18n.Join("\n", enteredResultText(r.Result), r.Result.Text),
 			taskAction{
 				labelTranslationKey: "task.confirm",
 				icon:                icons.Check,
@@ -138,7 +142,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 		}
 	}
 
-	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
+	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee && !r.IsFinished() {
 		panel(i18n.T("task.leaderless", r.Assignee.Name), "", taskAction{
 			labelTranslationKey: "task.do.change_lead",
 			icon:                icons.Users,
@@ -162,6 +166,16 @@ func (v *taskPage) authorName(who task.PersonID) string {
 // buttonsAndMenu returns the user's next steps and the rare actions. A decision moves all other actions to the menu.
 func (v *taskPage) buttonsAndMenu(decision []taskAction) (buttons []fyne.CanvasObject, menu []widget.MenuItem) {
 	actions, more := v.availableActions()
+	enter := taskAction{"task.do.enter_result", icons.FilePenLine, v.openResultEntry}
+	switch r := v.data.Row; {
+	case r.IsReadOnly && r.CanEnterResult:
+		return taskButtons(true, enter).Objects, nil
+	case r.IsReadOnly:
+		return nil, nil
+	case r.CanEnterResult:
+		more = append([]taskAction{enter}, more...)
+	}
+
 	if len(decision) > 0 {
 		actions, more = decision, append(actions, more...)
 	}
@@ -211,6 +225,11 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 			actions = []taskAction{v.reviseAction()}
 		}
 		return actions, []taskAction{{"task.return", icons.Undo2, v.newFormOpenHandler(returnResultAction)}}
+	case r.IsAssignee && r.HasEnteredResult():
+		if !r.IsFinished() {
+			more = []taskAction{{"task.do.hand_in", icons.Check, v.newFormOpenHandler(submitResultAction)}, report}
+		}
+		return []taskAction{{"entry.object", icons.Info, v.newFormOpenHandler(askQuestionAction)}}, more
 	case r.IsFinished():
 		return nil, nil
 	case r.IsAssignee && r.IsApprover: // the user is both assigner and assignee

@@ -1,6 +1,7 @@
 package taskscreen
 
 import (
+	"cmp"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -11,11 +12,13 @@ import (
 	"phonghop/client/internal/feature/office/tasks"
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/entryfields"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/task"
 )
@@ -105,11 +108,6 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	objects = append(objects, v.detailsPanel())
 
 	buttons, menu := v.buttonsAndMenu(decision)
-	if r.IsReadOnly {
-		buttons = nil
-		menu = nil
-	}
-
 	if buttons != nil && v.Shell.IsPhoneWidth() { // a fixed footer would leave too little space for the text
 		objects = slices.Insert(objects, firstPanel+1, fyne.CanvasObject(widget.NewWrappingRow(theme.Gap, buttons...)))
 		buttons = nil
@@ -235,6 +233,7 @@ var historyStyleByEventKind = map[string]struct {
 	task.Reassigned{}.Kind():         {icons.Users, "task.did.passed_on"},
 	task.Declined{}.Kind():           {icons.X, "task.did.declined"},
 	task.TaskSubmitted{}.Kind():      {icons.Send, "task.did.handed_in"},
+	task.ResultEntered{}.Kind():      {icons.FilePenLine, "task.did.result_entered"},
 	task.TaskConfirmed{}.Kind():      {icons.Check, "task.did.confirmed"},
 	task.Returned{}.Kind():           {icons.Undo2, "task.did.returned"},
 	task.TaskWithdrawn{}.Kind():      {icons.X, "task.did.withdrawn"},
@@ -262,7 +261,7 @@ func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 		widget.NewText(display.FormatDateTime(p.At), widget.StyleSecondary),
 	}
 
-	about := p.To.Name
+	about := cmp.Or(p.To.Name, enteredResultText(p.HistoryStep))
 	if p.Kind == (task.ExtensionRequested{}).Kind() || p.Kind == (task.DueSet{}).Kind() {
 		about = i18n.T("task.no_due")
 		if p.Due != "" {
@@ -288,6 +287,14 @@ func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 	}
 
 	return widget.HangingIndent(10, widget.NewIcon(style.icon, theme.SecondaryTextColor, 24), widget.Column(2, lines...))
+}
+
+// enteredResultText says when the work was done, and how that was reported. It is "" unless the step is an entered result.
+func enteredResultText(step task.HistoryStep) string {
+	if step.Entry.At.IsZero() {
+		return ""
+	}
+	return i18n.Join(", ", i18n.T("task.done_on", datefmt.Date(step.Entry.At.Local())), entryfields.EvidenceText(step.Entry.Evidence))
 }
 
 // fileCard returns the card of an attached file; a tap opens it.
