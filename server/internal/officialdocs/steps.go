@@ -144,7 +144,7 @@ func (s *Service) Approve(ctx context.Context, caller meeting.PersonID, id ID, b
 }
 
 // ApproveOnPaper is like Approve for the secretary who enters a chair's approval of the printed file. She must have uploaded the
-// scan, if there is one. See [C59].
+// scan, if there is one. See [C62].
 func (s *Service) ApproveOnPaper(ctx context.Context, caller meeting.PersonID, id ID, body protocol.PaperApproval) error {
 	o, err := s.openAs(ctx, caller, id, AsSecretary)
 	if err != nil {

@@ -33,7 +33,7 @@ func (w *meetingFixture) setRoles(who meeting.PersonID, roles ...meeting.Role) {
 	w.state = meeting.Apply(w.state, meeting.Event{Stream: meeting.MeetingStream(), Body: meeting.ParticipantSet{Participant: p}})
 }
 
-func TestSecretaryGainsNothingAsASecondChair(t *testing.T) { // [C58]
+func TestSecretaryGainsNothingAsASecondChair(t *testing.T) { // [C61]
 	w := newClosedMeeting(t)
 	w.setRoles(secretary, meeting.Chair, meeting.Secretary)
 	w.mustDoTrusted(t, secondSecretary, submitCommand(noticeRef, 1))
@@ -44,7 +44,7 @@ func TestSecretaryGainsNothingAsASecondChair(t *testing.T) { // [C58]
 	}
 }
 
-func TestSoleChairDoesNotApproveTheirOwnSubmission(t *testing.T) { // [C58] [O2]
+func TestSoleChairDoesNotApproveTheirOwnSubmission(t *testing.T) { // [C61] [O2]
 	w := newClosedMeeting(t)
 	w.setRoles(secretary, meeting.Chair, meeting.Secretary)
 	w.mustDoTrusted(t, secretary, submitCommand(noticeRef, 1))
@@ -60,7 +60,7 @@ func TestSoleChairDoesNotApproveTheirOwnSubmission(t *testing.T) { // [C58] [O2]
 	w.mustDoTrusted(t, secretary, approveCommand(noticeRef, 1))
 }
 
-func TestApprovalOnPaper(t *testing.T) { // [C59] [O6]
+func TestApprovalOnPaper(t *testing.T) { // [C62] [O6]
 	w := newClosedMeeting(t)
 	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Thống nhất"})
 	w.mustDoTrusted(t, secretary, submitCommand(minutesRef, 1))
@@ -109,7 +109,7 @@ func TestApprovalOnPaper(t *testing.T) { // [C59] [O6]
 	w.mustDoTrusted(t, secretary, issue)
 }
 
-func TestVersionApprovedOnPaperNeedsTheSignersOwnSignature(t *testing.T) { // [C59]
+func TestVersionApprovedOnPaperNeedsTheSignersOwnSignature(t *testing.T) { // [C62]
 	for name, c := range map[string]struct {
 		signer, sender meeting.PersonID
 		want           meeting.Code
@@ -144,7 +144,7 @@ func TestVersionApprovedOnPaperNeedsTheSignersOwnSignature(t *testing.T) { // [C
 	}
 }
 
-func TestPollIsApprovedOnPaper(t *testing.T) { // [C58] [C59]
+func TestPollIsApprovedOnPaper(t *testing.T) { // [C61] [C62]
 	c := draftConsultation(t, sampleConsultationPlan())
 	secondChair := meeting.SetParticipant{Participant: c.People[secretary].WithRole(meeting.Chair)}
 	c.want("", secretary, secondChair, meeting.SubmitConsultation{})
