@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// This file implements rules [C58] and [C59] of the specification: who may approve, and how a secretary enters an approval on paper.
+// This file implements rules [C61] and [C62] of the specification: who may approve, and how a secretary enters an approval on paper.
 
 // MayApprove reports whether a person has the power to approve what belongs to an item, or to the whole meeting if item is "".
 // That is a chair who sees it. A chair who is also a secretary has it only if no other such chair is without that role, so a

@@ -14,7 +14,7 @@ func paperAnswer(who meeting.PersonID, marks ...int) meeting.AnswerConsultation 
 	return c
 }
 
-func TestOwnAnswerReplacesOneFromPaper(t *testing.T) { // [C60]
+func TestOwnAnswerReplacesOneFromPaper(t *testing.T) { // [C63]
 	c := openConsultation(t, sampleConsultationPlan())
 	c.want(meeting.NotAllowed, chair, paperAnswer(member, agree, agree))
 	c.want(meeting.NotAllowed, secretary, paperAnswer("nobody", agree, agree))
@@ -33,7 +33,7 @@ func TestOwnAnswerReplacesOneFromPaper(t *testing.T) { // [C60]
 	c.want(meeting.GivenInPerson, secretary, paperAnswer(member, disagree, disagree))
 }
 
-func TestPaperAnswerAfterTheCountIsLate(t *testing.T) { // [C60]
+func TestPaperAnswerAfterTheCountIsLate(t *testing.T) { // [C63]
 	c := openConsultation(t, sampleConsultationPlan())
 	c.want("", secretary, paperAnswer(delegate, agree, agree))
 	c.reachDeadline()
@@ -50,7 +50,7 @@ func TestPaperAnswerAfterTheCountIsLate(t *testing.T) { // [C60]
 	}
 }
 
-func TestAdvanceVoteFromPaper(t *testing.T) { // [C50] [C60]
+func TestAdvanceVoteFromPaper(t *testing.T) { // [C50] [C63]
 	w := newOpenMeeting(t)
 	plan, _ := meeting.VoteTemplate(meeting.TemplateWrittenOpinions)
 	plan.Question = "Thông qua kế hoạch"

@@ -80,9 +80,27 @@ func TestEveryEventKindHasGoldenFile(t *testing.T) {
 		}
 	}
 
-	files, err := filepath.Glob(filepath.Join("testdata", "events", "*.json"))
+	files, err := filepath.Glob(filepath.Join("testdata", "events", "*.v1.json"))
 	if err != nil || len(files) != len(task.EventKinds()) {
 		t.Errorf("%d files for %d kinds, %v", len(files), len(task.EventKinds()), err)
+	}
+}
+
+func TestEventsOfEarlierReleasesAreStillRead(t *testing.T) {
+	files, _ := filepath.Glob(filepath.Join("testdata", "events", "*.v1.*.json"))
+	for _, path := range files {
+		golden, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		body, err := task.DecodeBody(golden)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if encoded, err := task.EncodeBody(body); err != nil || string(encoded)+"\n" != string(golden) {
+			t.Errorf("%s is now written as %s, %v", path, encoded, err)
+		}
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// ApprovalForm asks who has approved something on paper, and on which day (SPEC [C59]).
+// ApprovalForm asks who has approved something on paper, and on which day (SPEC [C62]).
 type ApprovalForm struct {
 	Help, SubmitLabel string
 	// Approvers must not be empty. The first is selected.
