@@ -139,7 +139,7 @@ func (f *figures) addSittings(sittings []record.Sitting, hasIssuedMinutes bool) 
 	for _, s := range sittings {
 		d := s.Ended.Sub(s.Started) - s.Breaks
 		length += d
-		isTimed = isTimed && d >= minSittingLength && d <= maxSittingLength
+		isTimed = isTimed && !s.IsTimeUnknown && d >= minSittingLength && d <= maxSittingLength
 		f.Totals.Attended += s.MembersAttending
 
 		// The minutes count an unmarked member as absent. Without a majority, the roll was probably not called at all.

@@ -129,12 +129,15 @@ func (a Attendance) formatTime(t time.Time) string {
 // introLines returns the time and venue of the sitting, and how many members attended.
 func (a Attendance) introLines() []string {
 	s := a.sitting
-	when := "Khai mạc lúc " + a.data.sittingStart(s)
+	when := "Khai mạc lúc " + a.data.formatDateTime(s.Started)
 	if s.Number > 1 {
-		when = "Bắt đầu lúc " + a.data.sittingStart(s)
+		when = "Bắt đầu lúc " + a.data.formatDateTime(s.Started)
 	}
 	if !s.Ended.IsZero() {
-		when += "; kết thúc lúc " + a.data.sittingEnd(s)
+		when += "; kết thúc lúc " + a.data.formatEnd(s.Started, s.Ended)
+	}
+	if s.IsTimeUnknown {
+		when = "Họp " + a.data.sittingDay(s)
 	}
 
 	out := []string{when + "."}

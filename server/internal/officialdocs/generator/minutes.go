@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/record"
@@ -54,35 +53,31 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 		out.Body = append(out.Body, s.proceedingsBlocks()...)
 	}
 
-	end := blank + " giờ " + blank + ", ngày " + blank + " tháng " + blank + " năm 20" + blank
-	if !last.Ended.IsZero() {
-		end = s.timeInSitting(last, last.Ended)
-	}
-
-	what := s.terms("Phiên họp")
-	if last.Number < len(m.Sittings) || (!m.IsClosed && !last.Ended.IsZero()) {
-		what = fmt.Sprint("Buổi ", last.Number)
-	}
-
-	out.Body = append(out.Body, decree30.Paragraph(what+" kết thúc lúc "+end+"./."))
+	out.Body = append(out.Body, decree30.Paragraph(s.closingText(last)+"./."))
 	return s.issue(official.Minutes, out, last.Started), nil
 }
 
-// timeInSitting formats a time and date of a sitting. If only the day is known, the time is left to be filled in by hand.
-func (s MeetingData) timeInSitting(x record.Sitting, t time.Time) string {
-	if x.IsTimeUnknown {
-		return blank + " giờ " + blank + ", " + datefmt.LongDate(t.In(s.Zone))
+// closingText states when the last sitting of the minutes ended, without a full stop. It has blanks while that is in progress.
+func (s MeetingData) closingText(last record.Sitting) string {
+	what := s.terms("Phiên họp")
+	if last.Number < len(s.Meeting.Sittings) || (!s.Meeting.IsClosed && !last.Ended.IsZero()) {
+		what = fmt.Sprint("Buổi ", last.Number)
 	}
-	return s.formatDateTime(t)
+
+	switch {
+	case last.Ended.IsZero():
+		return what + " kết thúc lúc " + blank + " giờ " + blank + ", ngày " + blank + " tháng " + blank + " năm 20" + blank
+	case last.IsTimeUnknown:
+		return what + " kết thúc cùng ngày"
+	}
+
+	return what + " kết thúc lúc " + s.formatDateTime(last.Ended)
 }
 
-func (s MeetingData) sittingStart(x record.Sitting) string { return s.timeInSitting(x, x.Started) }
-
-func (s MeetingData) sittingEnd(x record.Sitting) string {
-	if x.IsTimeUnknown {
-		return blank + " giờ " + blank
-	}
-	return s.formatEnd(x.Started, x.Ended)
+// sittingDay returns the date of a sitting. It is all that documents state of a sitting whose times are unknown: a blank for the
+// hour would keep them from being submitted.
+func (s MeetingData) sittingDay(x record.Sitting) string {
+	return datefmt.LongDate(x.Started.In(s.Zone))
 }
 
 // hasUnapprovedConclusion reports whether the minutes and the notice print a conclusion that no chair has approved yet.
@@ -125,15 +120,18 @@ func (s MeetingData) signingChair(last record.Sitting) record.Person {
 
 // headerBlocks returns the time, place, chair and secretary.
 func (s MeetingData) headerBlocks(sittings []record.Sitting) (out []decree30.Block) {
-	if len(s.Meeting.Sittings) == 1 {
-		out = append(out, decree30.LabeledParagraph("Thời gian bắt đầu", s.sittingStart(sittings[0])+"."))
-	} else {
-		for _, x := range sittings {
-			out = append(out, decree30.LabeledParagraph(
-				fmt.Sprint("Buổi ", x.Number),
-				"từ "+s.sittingStart(x)+" đến "+s.sittingEnd(x)+".",
-			))
+	for _, x := range sittings {
+		label := fmt.Sprint("Buổi ", x.Number)
+		when := "từ " + s.formatDateTime(x.Started) + " đến " + s.formatEnd(x.Started, x.Ended)
+		if len(s.Meeting.Sittings) == 1 {
+			label = "Thời gian bắt đầu"
+			when = s.formatDateTime(x.Started)
 		}
+		if x.IsTimeUnknown {
+			label = strings.TrimSuffix(label, " bắt đầu")
+			when = s.sittingDay(x)
+		}
+		out = append(out, decree30.LabeledParagraph(label, when+"."))
 	}
 
 	out = append(out,
