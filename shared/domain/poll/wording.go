@@ -71,11 +71,14 @@ func (b MajorityBase) phrase() Phrase     { return phrase("vote.base." + string(
 func (b MajorityBase) unitPhrase() Phrase { return phrase("vote.unit." + string(b)) }
 
 // wordedFor returns the base to name in a sentence, which must not call other voters members.
-func (b MajorityBase) wordedFor(nonMembers int) MajorityBase {
-	if nonMembers > 0 && (b == OfMembers || b == OfPresent) {
-		return b + "_and_others"
+func (b MajorityBase) wordedFor(members, nonMembers int) MajorityBase {
+	switch {
+	case nonMembers == 0, b != OfMembers && b != OfPresent:
+		return b
+	case members == 0:
+		return b + "_only_others"
 	}
-	return b
+	return b + "_and_others"
 }
 
 // WithSilenceNote adds to a sentence about the result how many of the votes in favour were silence.
@@ -111,7 +114,7 @@ func (s RequiredFraction) Phrase(b MajorityBase) Phrase {
 // numbers if they depend on the ballots cast.
 func (p Poll) DescribeRequiredVotes(roll VoterRoll) Phrase {
 	r := p.Rule
-	r.Base = r.Base.wordedFor(roll.countNonMembers())
+	r.Base = r.Base.wordedFor(len(roll.Members), roll.countNonMembers())
 	switch {
 	case p.Method == Grade:
 		return phrase("vote.needs.grade")
@@ -162,7 +165,7 @@ func (r Result) VerdictHeadline(p Poll) Phrase {
 // VerdictSentence returns the verdict with its reason and numbers, for example "Thông qua: 12/19 thành viên tán thành
 // (quá nửa tổng số thành viên)" (passed: 12 of 19 members approved).
 func (r Result) VerdictSentence(p Poll) Phrase {
-	r.Rule.Base = r.Rule.Base.wordedFor(r.NonMembers)
+	r.Rule.Base = r.Rule.Base.wordedFor(r.Members, r.NonMembers)
 	if r.Verdict == Undecided && r.Reason != Tied {
 		return r.undecidedSentence(p)
 	}

@@ -42,6 +42,11 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 		}
 	}
 
+	othersTitle := s.terms("Đại biểu mời và đại biểu khác: ")
+	if sitting.MemberCount == 0 { // the list then has the chair too
+		othersTitle = "Đại biểu dự họp: "
+	}
+
 	for _, list := range []struct {
 		title   string
 		entries []listEntry
@@ -49,7 +54,7 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 		{s.terms("Thành viên dự họp: ") + count, members},
 		{fmt.Sprint(s.terms("Thành viên vắng mặt: "), len(absent)), absent},
 		{fmt.Sprint("Dự thay: ", len(standIns)), standIns},
-		{fmt.Sprint(s.terms("Đại biểu mời và đại biểu khác: "), len(others)), others},
+		{fmt.Sprint(othersTitle, len(others)), others},
 	} {
 		for n, line := range list.entries {
 			if n == 0 {

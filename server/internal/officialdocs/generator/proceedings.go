@@ -398,10 +398,13 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 	w := s.voteOutcomeFor(v)
 	r := v.Result
 
-	counts := []string{s.terms("tổng số thành viên ") + formatCount(r.Members)}
+	var counts []string
+	if r.Members > 0 {
+		counts = append(counts, s.terms("tổng số thành viên ")+formatCount(r.Members))
+	}
 	if v.Plan.InAdvance {
 		counts = append(counts, "số phiếu gửi đi "+formatCount(r.Voters), "số phiếu nhận về "+formatCount(r.Cast+r.InvalidBallots))
-	} else {
+	} else if r.Members > 0 { // Present counts only members
 		counts = append(counts, s.presentLabel(v)+" "+formatCount(r.Present))
 	}
 

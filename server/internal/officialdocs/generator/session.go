@@ -53,6 +53,7 @@ func (s MeetingData) nameWithHonorific(p record.Person) string {
 	switch form := cmp.Or(s.Meeting.Address, meeting.Comrade); {
 	case p.Name == "":
 		return ""
+	case p.HasNoAccount && (p.Honorific != "" || p.Position == ""): // a citizen, or one whose form of address the secretary typed
 	case form == meeting.Comrade && !p.IsGuest():
 		name = "đồng chí " + p.Name
 	case form == meeting.Deputy && p.Member:

@@ -3,6 +3,8 @@ package generator
 import (
 	"slices"
 	"strings"
+
+	"phonghop/server/internal/officialdocs/record"
 )
 
 var councilTerms = strings.NewReplacer("thành viên", "đại biểu", "Thành viên", "Đại biểu", "THÀNH VIÊN", "ĐẠI BIỂU",
@@ -19,8 +21,18 @@ func inTerms(isCouncil bool, wording string) string {
 
 func (s MeetingData) isCouncil() bool { return s.Office.Org.Bodies[s.Meeting.Body].IsCouncil }
 
-func (s MeetingData) terms(wording string) string { return inTerms(s.isCouncil(), wording) }
-func (v Vote) terms(wording string) string        { return inTerms(v.isCouncil, wording) }
+// termsWithoutBody are for a meeting without a body or members. Only a body holds a "phiên họp".
+var termsWithoutBody = strings.NewReplacer("phiên họp", "cuộc họp", "Phiên họp", "Cuộc họp")
+
+func (s MeetingData) terms(wording string) string {
+	hasMembers := slices.ContainsFunc(s.Meeting.People, func(p record.Person) bool { return p.Member })
+	if s.Meeting.Body == "" && !hasMembers {
+		return termsWithoutBody.Replace(wording)
+	}
+	return inTerms(s.isCouncil(), wording)
+}
+
+func (v Vote) terms(wording string) string { return inTerms(v.isCouncil, wording) }
 
 // translate is like Translate, in the terms of the meeting's body. It leaves a message with text arguments as it is.
 func (s MeetingData) translate(key string, values ...any) string {

@@ -161,23 +161,22 @@ func sameDay(a, b time.Time) bool { return a.Format(time.DateOnly) == b.Format(t
 // attendanceBlocks gives the roll counts and names those absent or admitted late.
 func (v Vote) attendanceBlocks() []decree30.Block {
 	r := v.Result
+	var out string
+	if r.Members > 0 {
+		out = fmt.Sprintf(v.terms("Tổng số thành viên: %d. "), r.Members)
+	}
 	if v.Voting.Plan.InAdvance {
-		return []decree30.Block{
-			decree30.Paragraph(fmt.Sprintf(v.terms("Tổng số thành viên: %d. Số người được lấy ý kiến: %d."), r.Members, r.Voters)),
-		}
+		return []decree30.Block{decree30.Paragraph(out + fmt.Sprintf("Số người được lấy ý kiến: %d.", r.Voters))}
 	}
 
-	out := fmt.Sprintf(
-		v.terms("Tổng số thành viên: %d. %s: %d."),
-		r.Members,
-		capitalize(cmp.Or(v.presentLabel, "có mặt khi biểu quyết")),
-		r.Present,
-	)
+	if r.Members > 0 { // Present counts only members
+		out += fmt.Sprintf("%s: %d. ", capitalize(cmp.Or(v.presentLabel, "có mặt khi biểu quyết")), r.Present)
+	}
 	if r.Quorum > 0 {
-		out += fmt.Sprintf(v.terms(" Số thành viên tối thiểu phải có mặt: %d."), r.Quorum)
+		out += fmt.Sprintf(v.terms("Số thành viên tối thiểu phải có mặt: %d. "), r.Quorum)
 	}
 
-	out += fmt.Sprintf(" %s: %d.", capitalize(v.votersLabel()), r.Voters)
+	out += fmt.Sprintf("%s: %d.", capitalize(v.votersLabel()), r.Voters)
 	if list := v.joinNames(v.Voting.Roll.Absent); list != "" {
 		out += " Không có mặt khi biểu quyết: " + list + "."
 	}

@@ -213,6 +213,8 @@ func rank(p Person) int {
 		return 0
 	case p.Member:
 		return 1
+	case p.HasNoAccount && p.Position == "": // nothing else puts the head of a hamlet before its residents
+		return 3
 	}
 	return 2
 }
