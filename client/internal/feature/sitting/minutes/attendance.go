@@ -150,11 +150,13 @@ type Name struct {
 	IsAmbiguous bool
 }
 
-// ParseNames reads one name from each line that is not blank. Numbers, dashes and forms of address before a name are ignored.
+// ParseNames reads one name from each line that is not blank. Numbers, dashes and forms of address before a name are ignored, and
+// so is a name that is repeated.
 func (svc *Service) ParseNames(lines string) (out []Name) {
 	people := svc.device.SessionView().Roster.SortedPeople()
 	for line := range strings.Lines(strings.ReplaceAll(lines, ";", "\n")) {
-		if name := parseName(line, people); name.Name != "" {
+		name := parseName(line, people)
+		if name.Name != "" && !slices.ContainsFunc(out, func(other Name) bool { return isSamePerson(name.Participant, other.Participant) }) {
 			out = append(out, name)
 		}
 	}

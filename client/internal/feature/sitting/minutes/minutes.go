@@ -3,6 +3,7 @@ package minutes
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -87,9 +88,10 @@ type Vote struct {
 	// IsManual is true if it was, or still can be, counted by hand. IsSending is true while this device has a command for it.
 	IsManual, IsSecret, IsSending bool
 	VotedCount, VoterCount        int
-	// Verdict and Headline are those of an announced result.
+	// Verdict and Headline are those of an announced result. Fraction is its votes in favour and their base, as "17/19", or "".
 	Verdict  poll.Verdict
 	Headline poll.Phrase
+	Fraction string
 }
 
 // Question is a formal question.
@@ -321,6 +323,9 @@ func (c meetingContext) vote(item meeting.ItemID, v meeting.Voting) *Vote {
 	if v.State == meeting.Announced && !out.IsSending {
 		out.Verdict = v.Result.Verdict
 		out.Headline = v.Result.VerdictHeadline(v.Plan.Poll)
+		if v.Plan.Poll.Method == poll.Approve && v.Result.Base > 0 {
+			out.Fraction = fmt.Sprintf("%d/%d", v.Result.For, v.Result.Base)
+		}
 	}
 
 	return out

@@ -19,9 +19,9 @@ type TextButton struct {
 
 // Lengths of a TextButton at 100 % scale. The heights are those at mouse density.
 const (
-	textRowPadding      = 8
-	textRowHeight       = 29
-	textButtonMinHeight = 24
+	textRowPadding      = 10
+	textRowHeight       = 35
+	textButtonMinHeight = 28
 )
 
 // NewTextButton creates a button whose text starts at its left edge, so that it lines up with other text.

@@ -241,7 +241,7 @@ func newVoteModel(e minutes.Entry) voteModel {
 		m.state = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount)
 		m.kind = widget.ChipAccent
 	case vote.State == meeting.Announced:
-		m.state = vote.Headline.Render(i18n.T)
+		m.state = i18n.Join(" ", vote.Headline.Render(i18n.T), vote.Fraction)
 		m.kind = map[poll.Verdict]widget.ChipKind{poll.Passed: widget.ChipPositive, poll.Failed: widget.ChipNegative}[vote.Verdict]
 	}
 

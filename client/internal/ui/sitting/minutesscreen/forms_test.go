@@ -27,7 +27,7 @@ func recordVote(w *apptest.Window, question string, counts ...string) {
 	w.T.Helper()
 	w.Tap(i18n.T("proceedings.vote"))
 	if w.Shows(i18n.T("proceedings.other_vote")) {
-		w.TapInMenu(i18n.T("proceedings.other_vote"))
+		w.Tap(i18n.T("proceedings.other_vote"))
 	}
 	w.Type(question)
 	w.PressKey(fyne.KeyReturn)
@@ -155,7 +155,7 @@ func TestReviewLeadsToEachRemedy(t *testing.T) {
 		}
 
 		isSubmitted := false
-		w := r.Open(apptest.Secretary, desk...)
+		w := openTab(r)
 		w.Go(route.Review{Meeting: apptest.MeetingID, Ref: minutesRef, OnSubmit: func() { isSubmitted = true }})
 		uitest.SaveScreenshot(t, "review", w.Canvas)
 		apptest.ExpectEqual(r, "whether it can be submitted", w.Button(i18n.T("issuing.submit_anyway")).Enabled(), false)

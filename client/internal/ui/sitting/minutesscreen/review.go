@@ -36,6 +36,7 @@ type reviewPage struct {
 }
 
 type reviewModel struct {
+	isLoaded bool
 	problems []minutes.Problem
 	warnings []string
 }
@@ -43,7 +44,7 @@ type reviewModel struct {
 func (v *reviewPage) Title() string { return i18n.T("review.title") }
 
 func (v *reviewPage) Model() any {
-	v.model = reviewModel{problems: v.Minutes.Review(v.route.Meeting, v.route.Ref)}
+	v.model = reviewModel{isLoaded: v.Minutes.State(v.route.Meeting).Exists(), problems: v.Minutes.Review(v.route.Meeting, v.route.Ref)}
 	if v.route.Warnings != nil {
 		v.model.warnings = v.route.Warnings()
 	}
@@ -64,7 +65,9 @@ func (v *reviewPage) Draw() fyne.CanvasObject {
 	}
 
 	objects := slices.Concat(withHeading("review.must", blocking), withHeading("review.check", others))
-	if len(objects) == 0 {
+	if !v.model.isLoaded {
+		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
+	} else if len(objects) == 0 {
 		objects = append(objects, widget.EmptyState(icons.CircleCheck, i18n.T("review.nothing"), i18n.T("review.nothing_help"), nil))
 	}
 

@@ -30,6 +30,7 @@ type itemListModel struct {
 	items       []minutes.Item
 	selected    meeting.ItemID
 	hiddenCount int
+	canAdd      bool
 }
 
 type speakerHeadingModel struct {
@@ -43,7 +44,7 @@ type speakerListModel struct {
 }
 
 func (v *tab) refreshSidebar() {
-	items := itemListModel{items: v.page.Items[:len(v.page.Items)-1], selected: v.page.Item.ID}
+	items := itemListModel{items: v.page.Items[:len(v.page.Items)-1], selected: v.page.Item.ID, canAdd: v.page.CanWrite}
 	if v.showsAllItems || items.selected == "" {
 		items.items = v.page.Items
 	} else if count := len(items.items); count > maxListedItems {
@@ -71,7 +72,7 @@ func (v *tab) refreshSidebar() {
 }
 
 func (v *tab) buildItemList(m itemListModel) fyne.CanvasObject {
-	list := widget.Column(0, widget.WithPadding(8, 3, widget.NewText(i18n.T("proceedings.items"), widget.StyleStrong)))
+	list := widget.Column(0, widget.WithPadding(10, 6, widget.NewText(i18n.T("proceedings.items"), widget.StyleStrong)))
 	for _, item := range m.items {
 		row := widget.NewTextButton(itemLabel(item), widget.Style{MaxLines: 1}, func() { v.selectItem(item.ID) })
 		list.Add(row.AsRow(item.ID == m.selected, itemIcon(item)))
@@ -82,6 +83,8 @@ func (v *tab) buildItemList(m itemListModel) fyne.CanvasObject {
 			v.showsAllItems = true
 			v.refreshSidebar()
 		}))
+	} else if m.canAdd {
+		list.Add(quietRow(i18n.T("proceedings.add_item"), v.addItem))
 	}
 
 	return list
@@ -109,7 +112,7 @@ func quietRow(label string, onTapped func()) fyne.CanvasObject {
 func (v *tab) buildSpeakerHeading(m speakerHeadingModel) fyne.CanvasObject {
 	label := i18n.T("proceedings.attendance", m.present, m.expected)
 	link := widget.NewTextButton(label, widget.StyleBody.Colored(theme.AccentColor), v.openAttendance)
-	return widget.WithPadding(8, 0, widget.Row(4, 0, widget.NewText(i18n.T(m.titleKey), widget.StyleStrong), link))
+	return widget.WithPadding(10, 4, widget.Row(4, 0, widget.NewText(i18n.T(m.titleKey), widget.StyleStrong), link))
 }
 
 // openAttendance opens the roll call while people can come and go, and afterwards what was recorded.

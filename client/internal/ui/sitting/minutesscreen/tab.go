@@ -28,8 +28,8 @@ import (
 // Lengths at 100 % scale.
 const (
 	minWidthForSidebar = 1000 // of the window
-	sidebarWidth       = 268
-	marginWidth        = 56
+	sidebarWidth       = 326
+	marginWidth        = 76
 )
 
 // proceedingsTab is the name of the tab in a route.

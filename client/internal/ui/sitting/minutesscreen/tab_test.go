@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/uitest"
+	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/text"
@@ -267,7 +268,7 @@ func TestTurnIsMovedToAnotherItem(t *testing.T) {
 		w.Type("Về báo cáo.")
 
 		press(w, fyne.KeyM, fyne.KeyModifierShortcutDefault)
-		w.TapInMenu(i18n.T("proceedings.move_to_item"))
+		w.Tap(i18n.T("proceedings.move_to_item"))
 		w.Tap("1. " + r.State().ItemDetails(apptest.ReportItem).Title)
 		expectTurns(r, item)
 		expectTurns(r, apptest.ReportItem, viceName+": Về báo cáo.")
@@ -321,7 +322,7 @@ func TestSecretaryRecordsASittingThatNobodyTapped(t *testing.T) {
 func TestProceedingsFitEveryDisplay(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
-		r.Do(apptest.Member, meeting.RequestFloor{Item: item})
+		r.Do(apptest.Member, meeting.RequestFloor{Item: item, Type: floor.NewPoint})
 		w := openTab(r)
 		clickName(w, reporterName)
 		w.Type("Dự toán thu năm 2027 là 48.350 tỷ đồng, tăng 6,1%. Chi đầu tư phát triển chiếm 41% tổng chi.")
