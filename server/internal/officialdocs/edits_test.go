@@ -21,3 +21,15 @@ func TestOutdatedEditsAreOmittedFromEmails(t *testing.T) {
 		t.Errorf("left are %v", got)
 	}
 }
+
+func TestEditFollowsMovedParagraph(t *testing.T) {
+	edits := passageEdits{"item a/text.0": {Text: "Giao Sở Xây dựng chủ trì.", OriginalGeneratedText: "Giao Sở Xây dựng."}}
+	moved := edits.moveToCurrentPassages([]decree30.Passage{
+		{ID: "item a/text.0", Text: "Thống nhất chủ trương."},
+		{ID: "item a/text.1", Text: "Giao Sở Xây dựng."},
+	})
+
+	if len(moved) != 1 || moved["item a/text.1"] != edits["item a/text.0"] {
+		t.Errorf("got %+v, want the edit on the moved paragraph", moved)
+	}
+}

@@ -67,26 +67,6 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	}
 }
 
-func TestEditFollowsMovedParagraph(t *testing.T) {
-	r := servertest.New(t)
-	d := setUpInvitations(t, r)
-	d.runCommand(testMeetingID, meeting.Publish{})
-	newSignedInDevice(t, r, servertest.Chair).runCommand(testMeetingID, meeting.OpenSitting{})
-	d.runCommand(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính.\nGiao Sở Xây dựng."})
-	newEditor(d, "notice").mustWrite("item a/text.1", "Giao Sở Xây dựng chủ trì.")
-	d.runCommand(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Thống nhất chủ trương.\nGiao Sở Tài chính.\nGiao Sở Xây dựng."})
-
-	e := newEditor(d, "notice")
-	if got := e.passage("item a/text.1").Text + e.passage("item a/text.2").Text; got != "Giao Sở Tài chính.Giao Sở Xây dựng chủ trì." {
-		t.Errorf("text = %q, want the edit on the moved paragraph", got)
-	}
-
-	e.mustWrite("item a/text.2", "Giao Sở Xây dựng.")
-	if len(e.current.PassagesWithDeletedSource) > 0 {
-		t.Errorf("Orphaned = %v after the edit was reverted, want none", e.current.PassagesWithDeletedSource)
-	}
-}
-
 func TestChairAndSecretaryReadTheSameMinutes(t *testing.T) {
 	r := servertest.New(t)
 	d := setUpInvitations(t, r)

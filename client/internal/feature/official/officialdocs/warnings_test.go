@@ -22,7 +22,8 @@ func TestConclusionOfAnItemThatWasNeverOpenedIsQuestioned(t *testing.T) {
 
 	items := []agenda.ItemRow{{ID: "a", Number: "1", State: meeting.Done, Conclusion: draft},
 		{ID: "b", Number: "2", State: meeting.Waiting, Conclusion: draft}, {ID: "c", Number: "3", State: meeting.Waiting}}
-	if got := v.Warnings(items, nil, nil); !slices.Equal(got, []Warning{{Key: "issuing.concluded_unopened", List: "2"}}) {
+	never := func(string, meeting.ItemID) bool { return false }
+	if got := v.Warnings(items, nil, never); !slices.Equal(got, []Warning{{Key: "issuing.concluded_unopened", List: "2"}}) {
 		t.Errorf("got %+v", got)
 	}
 }
