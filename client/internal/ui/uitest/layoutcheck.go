@@ -9,9 +9,11 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/test"
+	fynetheme "fyne.io/fyne/v2/theme"
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/ui/kit/a11y"
+	"phonghop/client/internal/ui/kit/textedit"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/pageview"
@@ -78,6 +80,7 @@ type ancestorLayoutContext struct {
 	clip               rect // area not clipped by scrolling
 	scrollsX, scrollsY bool // whether an ancestor scrolls in that direction
 	button             *paintedItem
+	isInsideEditor     bool // inside a textedit.Editor
 	isInsideTextEntry  bool // inside a text entry, which scrolls its own text
 }
 
@@ -162,6 +165,8 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 		parent.clip = parent.clip.intersect(box)
 		parent.scrollsX = true
 		parent.scrollsY = true
+	case *textedit.Editor:
+		parent.isInsideEditor = true
 	case *fynewidget.Entry:
 		parent.isInsideTextEntry = true
 	default:
@@ -268,8 +273,13 @@ func (l *layoutChecker) checkControl(o fyne.Widget, box rect, parent ancestorLay
 	p := &paintedItem{name: describeControl(o), bounds: box, paintOrder: l.paintOrder}
 	w := box.bottomRight.X - box.topLeft.X
 	h := box.bottomRight.Y - box.topLeft.Y
+	least := min(minTouchTargetSize, theme.ControlSize())
+	if parent.isInsideEditor && theme.HasMouseDensity() {
+		least = theme.Size(fynetheme.SizeNameText) // a control in a line of text, as in WCAG 2.5.8
+	}
+
 	switch {
-	case min(w, h) < min(minTouchTargetSize, theme.ControlSize())-0.5:
+	case min(w, h) < least-0.5:
 		l.report("%s is only %.0f x %.0f at %v", p.name, w, h, box)
 	case !parent.scrollsX && (box.topLeft.X < -0.5 || box.bottomRight.X > l.window.bottomRight.X+0.5):
 		l.report("%s at %v is out of the window's %.0f", p.name, box, l.window.bottomRight.X)

@@ -3,10 +3,12 @@ package chair
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"time"
 
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat"
 )
 
 // ChairAbsence describes a meeting in progress in which everyone who can chair it is disconnected, so nobody can lead
@@ -36,7 +38,7 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 
 		presides := s.People[me].HasRole(meeting.Chair)
 		canStepIn := presides || s.People[me].HasRole(meeting.Secretary)
-		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !canStepIn || svc.agenda.IsInOtherSitting(id) {
+		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !canStepIn || worksWithoutDevice(s) || svc.agenda.IsInOtherSitting(id) {
 			continue
 		}
 
@@ -51,6 +53,17 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 	}
 
 	return ChairAbsence{}
+}
+
+// worksWithoutDevice reports whether a secretary has entered the opening for a chair whose device has not been connected since, and no
+// vote needs somebody to open it.
+func worksWithoutDevice(s meeting.State) bool {
+	const timeToNoticeAbsence = time.Minute
+	key := secretariat.Key{Fact: secretariat.FactSitting, Subject: strconv.Itoa(len(s.Sittings)), Person: s.Presiding}
+	needsDevices := func(v meeting.Voting) bool { return !v.Plan.Manual && !v.Plan.InAdvance && v.State == meeting.Prepared }
+
+	return s.ChairAwaySince.Before(s.Secretariat[""].Entry(key).EnteredAt.Add(timeToNoticeAbsence)) &&
+		!slices.ContainsFunc(s.Contents[s.Current].Votes, needsDevices)
 }
 
 // ContinueWithoutChair lets the user lead a meeting whose chair is disconnected. The user becomes either the presiding

@@ -47,6 +47,12 @@ func (p *pool[T]) next() *T {
 // HeightFor implements widget.HeightForWidthProvider. The editor lays out its blocks before it resizes the Scroll.
 func (p *page) HeightFor(float32) float32 { return p.editor.pageHeight }
 
+// Parts returns what is in view, so that messages can avoid the controls in it.
+func (p *page) Parts() []fyne.CanvasObject { return p.children }
+
+// Parts returns the scrolling area.
+func (e *Editor) Parts() []fyne.CanvasObject { return []fyne.CanvasObject{e.scroll} }
+
 func (p *page) CreateRenderer() fyne.WidgetRenderer { return pageRenderer{p} }
 
 // pageRenderer differs from render.Renderer in that it does not refresh the caller's objects after every key.

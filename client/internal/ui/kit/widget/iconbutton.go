@@ -68,7 +68,7 @@ func (b *IconButton) AsChip(kind ChipKind) *IconButton {
 	return b
 }
 
-// AsInlineChip is like AsChip, for a line of text: the button is only as high as the chip.
+// AsInlineChip is like AsChip, for a line of text: with a mouse, the button is only as high as the chip.
 func (b *IconButton) AsInlineChip(kind ChipKind) *IconButton {
 	b.isInline = true
 	return b.AsChip(kind)
@@ -163,7 +163,7 @@ func (b *IconButton) size() fyne.Size {
 	if b.label == "" {
 		return fyne.NewSize(side, side)
 	}
-	if b.isInline {
+	if b.isInline && theme.HasMouseDensity() {
 		return fyne.NewSize(b.chip.NaturalWidth(), b.chip.HeightFor(b.chip.NaturalWidth()))
 	}
 	if b.chip != nil {

@@ -8,7 +8,7 @@ import (
 )
 
 // TextButton is a text that can be pressed, such as a name in a dense list or above a paragraph. It has a background only while it
-// is selected or under the mouse. With a mouse it is lower than a Button.
+// is selected or under the mouse. With a mouse, one that is no row is only as high as a line of text.
 type TextButton struct {
 	Pressable
 	text       *Text
@@ -17,10 +17,9 @@ type TextButton struct {
 	isSelected bool
 }
 
-// Lengths of a TextButton at 100 % scale. The heights are those at mouse density.
+// Lengths of a TextButton at 100 % scale. The height is that of a button in a text, at mouse density.
 const (
 	textRowPadding      = 10
-	textRowHeight       = 35
 	textButtonMinHeight = 28
 )
 
@@ -66,11 +65,8 @@ func (b *TextButton) NaturalWidth() float32 {
 }
 
 func (b *TextButton) minHeight() float32 {
-	switch {
-	case !theme.HasMouseDensity():
+	if b.isRow || !theme.HasMouseDensity() {
 		return theme.ControlSize()
-	case b.isRow:
-		return theme.Scaled(textRowHeight)
 	}
 	return theme.Scaled(textButtonMinHeight)
 }

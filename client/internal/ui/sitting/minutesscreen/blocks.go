@@ -250,8 +250,8 @@ func newVoteModel(e minutes.Entry) voteModel {
 
 func (v *tab) buildVote(m voteModel) fyne.CanvasObject {
 	row := widget.NewTextButton(m.title, widget.Style{MaxLines: 2}, func() { v.openVote(m.id) })
-	icon := widget.Indent(6, widget.NewIcon(icons.Vote, theme.SecondaryTextColor, 16))
-	return widget.NewTightPanel(widget.Row(0, 1, icon, row.AsRow(false, widget.NewChip(m.state, m.kind))))
+	icon := widget.NewIcon(icons.Vote, theme.SecondaryTextColor, 20)
+	return widget.NewTightPanel(widget.WithPadding(10, 4, widget.Row(10, 1, icon, row, widget.NewChip(m.state, m.kind))))
 }
 
 type conclusionHeaderModel struct {

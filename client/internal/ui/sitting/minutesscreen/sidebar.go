@@ -111,8 +111,8 @@ func quietRow(label string, onTapped func()) fyne.CanvasObject {
 
 func (v *tab) buildSpeakerHeading(m speakerHeadingModel) fyne.CanvasObject {
 	label := i18n.T("proceedings.attendance", m.present, m.expected)
-	link := widget.NewTextButton(label, widget.StyleBody.Colored(theme.AccentColor), v.openAttendance)
-	return widget.WithPadding(10, 4, widget.Row(4, 0, widget.NewText(i18n.T(m.titleKey), widget.StyleStrong), link))
+	link := widget.NewTextButton(label, widget.StyleBody.Colored(theme.AccentColor), v.openAttendance).AsRow(false, nil)
+	return widget.Indent(10, widget.Row(0, 0, widget.NewText(i18n.T(m.titleKey), widget.StyleStrong), link))
 }
 
 // openAttendance opens the roll call while people can come and go, and afterwards what was recorded.

@@ -23,6 +23,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/secretariat"
 )
 
 // Lengths at 100 % scale.
@@ -47,7 +48,8 @@ type tab struct {
 	editor    *textedit.Editor
 	shownText map[string]string // by block
 	parts     map[string]*blockParts
-	cursor    textedit.Position // before the move that is being handled
+	cursor    textedit.Position  // before the move that is being handled
+	firstTurn secretariat.NoteID // the empty turn of an empty page, until it is used
 	mention   mention
 	tasks     *taskscreen.SentenceMarks
 
@@ -172,7 +174,7 @@ func (v *tab) selectItem(id meeting.ItemID) {
 	v.Shell.Refresh()
 }
 
-// reload reads the page, and updates all parts of the tab. A page without turns gets an empty one to type in.
+// reload reads the page, and updates all parts of the tab.
 func (v *tab) reload() {
 	item := v.page.Item.ID
 	v.page = v.Minutes.Page(v.meetingID, item)
@@ -184,15 +186,40 @@ func (v *tab) reload() {
 		return
 	}
 
-	if v.page.CanWrite && len(v.turns()) == 0 {
-		v.Minutes.PutTurn(v.meetingID, item, minutes.NewTurn(v.page.PlacementAt(0, v.Minutes.Now(v.meetingID))))
-		v.page = v.Minutes.Page(v.meetingID, item)
+	wasInFirstTurn := v.editor.Cursor().Block == string(v.firstTurn)
+	isDropped := v.updateFirstTurn()
+	v.editor.SetBlocks(v.blocks())
+	if turns := v.turns(); isDropped && wasInFirstTurn {
+		v.editor.SetCursor(v.endOf(string(turns[len(turns)-1].ID)))
 	}
 
-	v.editor.SetBlocks(v.blocks())
 	v.refreshSidebar()
 	v.refreshHeading()
 	v.refreshFooter()
+}
+
+// updateFirstTurn gives a page without turns an empty one to type in. It reports whether it has dropped that turn, because others have
+// arrived while it was unused.
+func (v *tab) updateFirstTurn() (isDropped bool) {
+	item := v.page.Item.ID
+	turn, exists := v.page.Turn(v.firstTurn)
+	switch count := len(v.turns()); {
+	case count == 0 && v.page.CanWrite:
+		turn = minutes.NewTurn(v.page.PlacementAt(len(v.page.Entries), v.Minutes.Now(v.meetingID)))
+		v.firstTurn = turn.ID
+		v.Minutes.PutTurn(v.meetingID, item, turn)
+	case exists && (turn.Text != "" || turn.Speaker != ""):
+		v.firstTurn = ""
+		return false
+	case exists && count > 1:
+		v.Minutes.DiscardText(v.meetingID, item, turn.ID)
+		isDropped = true
+	default:
+		return false
+	}
+
+	v.page = v.Minutes.Page(v.meetingID, item)
+	return isDropped
 }
 
 func (v *tab) build(m layoutModel) fyne.CanvasObject {

@@ -203,6 +203,17 @@ func TestFloorOnlyProposesASpeaker(t *testing.T) {
 	})
 }
 
+func TestTypingOnAnEmptyPageGoesToTheSpeakerWhoHasTheFloor(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := openTab(r)
+		r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.Member})
+		w.ExpectNoText(i18n.T("proceedings.no_speaker"))
+		w.Type("Nhất trí.")
+		expectTurns(r, item, memberName+": Nhất trí.")
+	})
+}
+
 func TestChairsNextItemDoesNotTakeThePageFromAWriter(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
@@ -301,6 +312,8 @@ func TestSecretaryRecordsASittingThatNobodyTapped(t *testing.T) {
 		s := r.State()
 		apptest.ExpectEqual(r, "the opening", s.Sittings[0].Started, s.Secretariat[apptest.ReportItem].Notes[0].At)
 		w.Tap(i18n.T("proceedings.mark_present"))
+		r.Wait(time.Minute)
+		w.ExpectNoText(i18n.T("alone.cover")) // the chair has no device
 
 		for _, number := range []string{"2", "3"} {
 			r.Wait(10 * time.Minute)
