@@ -21,6 +21,7 @@ import (
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 // Kind is the step that a row asks for.
@@ -39,6 +40,7 @@ var (
 	AnswerPoll        = GiveOpinion
 	ApprovePoll       = Kind{"inbox.approve_poll", icons.MessageSquareText}
 	CorrectPoll       = Kind{"inbox.correct_poll", icons.MessageSquareText}
+	ReadEntries       = Kind{"inbox.read_entries", icons.UserCheck}
 	ReadSchedule      = Kind{"inbox.read_schedule", icons.Clock}
 	ReadItem          = Kind{"inbox.read_item", icons.List}
 	ReadDocument      = Kind{"inbox.read_document", icons.FileText}
@@ -47,11 +49,13 @@ var (
 	AcceptTask        = Kind{"inbox.accept_task", icons.ListChecks}
 	ReworkTask        = Kind{"task.did.returned", icons.Undo2}
 	ReportOnTask      = Kind{"inbox.report_on_task", icons.ListChecks}
+	ReadResult        = Kind{"inbox.read_result", icons.ListChecks} // that somebody entered for the user
 	ConfirmTask       = Kind{"inbox.confirm_task", icons.ListChecks}
 	DecideOnTask      = Kind{"inbox.decide_on_task", icons.ListChecks} // a question, a request, or a person who has left
 	SubmitOfficial    = Kind{"inbox.submit_official", icons.FilePenLine}
 	CommentOnOfficial = Kind{"inbox.comment_on_official", icons.FilePenLine}
 	ApproveOfficial   = Kind{"inbox.approve_official", icons.FilePenLine}
+	EnterApproval     = Kind{"inbox.enter_approval", icons.FilePenLine}
 	SignOfficial      = Kind{"inbox.sign_official", icons.FilePenLine}
 	NumberOfficial    = Kind{"inbox.number_official", icons.FilePenLine}
 	SealOfficial      = Kind{"inbox.seal_official", icons.FilePenLine}
@@ -148,7 +152,7 @@ func (s Sources) roleRows() (out []Row) {
 var kindByStep = map[official.Step]Kind{
 	official.StepSubmit: SubmitOfficial, official.StepComment: CommentOnOfficial, official.StepApprove: ApproveOfficial,
 	official.StepSign: SignOfficial, official.StepNumber: NumberOfficial, official.StepSeal: SealOfficial,
-	official.StepScan: ScanOfficial, official.StepIssue: IssueOfficial,
+	official.StepScan: ScanOfficial, official.StepIssue: IssueOfficial, official.StepEnterApproval: EnterApproval,
 }
 
 func (s Sources) officialRows() (out []Row) {
@@ -245,7 +249,7 @@ func (s Sources) submissionRows() (out []Row) {
 func (s Sources) taskRows() (out []Row) {
 	for _, list := range [][]tasks.TaskRow{s.Tasks.AssignedToUser, s.Tasks.AssignedByUser} {
 		for i := range list {
-			if t := &list[i]; t.NeedsAction || wasJustReturned(t) || needsReport(t, s.Meetings.Today) {
+			if t := &list[i]; t.NeedsAction || wasJustReturned(t) || hasUnreadResult(t) || needsReport(t, s.Meetings.Today) {
 				out = append(out, taskRow(t))
 			}
 		}
@@ -282,6 +286,12 @@ func taskRow(t *tasks.TaskRow) Row {
 	case wasJustReturned(t):
 		row.Kind = ReworkTask
 		row.Source = t.Assigner.Name
+	case hasUnreadResult(t):
+		row.Kind = ReadResult
+		row.Source = t.Assigner.Name
+		row.Due = time.Time{}
+	case t.IsFinished():
+		row.Due = time.Time{}
 	case !t.NeedsAction:
 		row.Kind = ReportOnTask
 		row.Source = t.Assigner.Name
@@ -297,6 +307,14 @@ func taskRow(t *tasks.TaskRow) Row {
 }
 
 func (s Sources) updateRows() (out []Row) {
+	for _, list := range [][]protocol.MeetingSummary{s.Meetings.List.Meetings, s.Meetings.List.NonMeetings} {
+		for i := range list {
+			if m := &list[i]; m.HasUnreadEntries {
+				out = append(out, Row{Kind: ReadEntries, Title: m.Title, IsNew: true, Route: route.Entries{Meeting: m.ID}})
+			}
+		}
+	}
+
 	if len(s.Unread) > 0 {
 		out = append(out, Row{
 			Kind:     ReadOfficial,
@@ -341,6 +359,10 @@ func (s Sources) updateRows() (out []Row) {
 func endOfDay(day string) time.Time {
 	t, _ := time.ParseInLocation(time.DateTime, day+" 23:59:59", time.Local)
 	return t
+}
+
+func hasUnreadResult(t *tasks.TaskRow) bool {
+	return t.IsAssignee && t.HasUnseenChange && t.HasEnteredResult()
 }
 
 // wasJustReturned reports whether the latest step sent the user's result back.

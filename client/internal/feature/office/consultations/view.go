@@ -9,6 +9,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/replica"
+	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
@@ -53,7 +54,8 @@ func BuildRegister(v session.View, now time.Time) Register {
 // buildOwnRow is buildRow with what this device knows of the user's answer.
 func buildOwnRow(v session.View, m protocol.MeetingSummary, now time.Time) Row {
 	row := buildRow(m, v.Meetings[m.ID].HasAnswered(v.Me.ID), now)
-	row.IsUnsent = len(v.Outbox) > 0 && agenda.HasUnsent[meeting.AnswerConsultation](agenda.NewMeetingContext(v, m.ID, now), nil)
+	isOwn := func(a meeting.AnswerConsultation) bool { return a.Person == "" }
+	row.IsUnsent = len(v.Outbox) > 0 && agenda.HasUnsent(agenda.NewMeetingContext(v, m.ID, now), isOwn)
 	return row
 }
 
@@ -92,6 +94,8 @@ type Question struct {
 type Opinion struct {
 	Name string
 	poll.Ballot
+	// IsEntered is true if a secretary entered it from paper.
+	IsEntered bool
 }
 
 // Member is a member who is asked.
@@ -105,6 +109,11 @@ type Member struct {
 	RecusalReason string
 	// Answer and LateAnswer are set only for secretaries.
 	Answer, LateAnswer secretariat.Answer
+	// IsEntered is true if a secretary entered the answer that counts. Scans, which only secretaries get, are those of the papers.
+	IsEntered bool
+	Scans     []entry.Scan
+	// CanEnterAnswer is true if the user may enter or correct the member's answer on paper.
+	CanEnterAnswer bool
 }
 
 // View is the view model of one consultation. Only Status and UnavailableErrorCode are set until Loaded is true.
@@ -115,7 +124,9 @@ type View struct {
 
 	meeting.Consultation
 	Title, CancelReason, ApproverName string
-	Stage                             meeting.ConsultationStage
+	// SenderName is that of the secretary, if she has entered the approval.
+	SenderName string
+	Stage      meeting.ConsultationStage
 	// MeetingTitle and ItemNumber name the Subject. The title is "" if the user cannot see that meeting, and the number until it is loaded.
 	MeetingTitle, ItemNumber string
 	IsRestricted             bool
@@ -131,6 +142,11 @@ type View struct {
 
 	// HasAnswered is true once the user has an answer that counts. Answer may be loaded a moment later.
 	IsSecretary, IsLeader, IsAsked, HasAnswered bool
+	// MayApprove is true if the user may approve the submitted draft. PaperApprovers lists, for a secretary, the others who may.
+	MayApprove     bool
+	PaperApprovers []meeting.Participant
+	// Objections wait for the user's answer.
+	Objections []agenda.OpenObjection
 	// AcceptsAnswers is true while an answer still counts.
 	AcceptsAnswers bool
 	// Answer and LateAnswer are the user's own; they have no ballots if there is none.
@@ -172,7 +188,9 @@ func BuildView(c agenda.MeetingContext) View {
 	out.Stage = s.ConsultationStage()
 	out.Title = s.Title
 	out.CancelReason = cmp.Or(s.Cancelled.Reason, s.Discarded.Reason)
-	out.ApproverName = c.PersonName(s.Consultation.Sent.By)
+	approver, _ := s.Consultation.Approver()
+	out.ApproverName = c.PersonName(approver)
+	out.SenderName = c.PersonName(s.Consultation.Sent.By)
 	out.Deadline = s.Ends
 	out.Reminded = c.RemindedAt()
 	out.IsRestricted = s.IsRestrictedConsultation()
@@ -184,6 +202,8 @@ func BuildView(c agenda.MeetingContext) View {
 
 	out.IsSecretary = me.HasRole(meeting.Secretary)
 	out.IsLeader = me.HasRole(meeting.Chair)
+	out.Objections = c.OpenObjections("", meeting.ConsultationItem)
+	out.fillApprovers(c)
 
 	// in another stream than Sent
 	hasOpened := slices.ContainsFunc(content.Votes, func(v meeting.Voting) bool { return !v.Opened.IsZero() })
@@ -223,7 +243,7 @@ func BuildView(c agenda.MeetingContext) View {
 		q := Question{Text: v.Plan.Question, Result: v.Result}
 		for _, m := range out.Members {
 			if b, ok := v.Choices.Get(m.ID); ok {
-				q.Opinions = append(q.Opinions, Opinion{m.Name, b})
+				q.Opinions = append(q.Opinions, Opinion{Name: m.Name, Ballot: b, IsEntered: v.Entered.Has(m.ID)})
 			}
 		}
 		out.Questions = append(out.Questions, q)
@@ -231,6 +251,20 @@ func BuildView(c agenda.MeetingContext) View {
 	}
 
 	return out
+}
+
+func (v *View) fillApprovers(c agenda.MeetingContext) {
+	if v.Stage != meeting.StageSubmitted {
+		return
+	}
+
+	for _, p := range c.State.Approvers("", v.Submitted.By) {
+		if p.Person == c.Me {
+			v.MayApprove = true
+		} else if v.IsSecretary {
+			v.PaperApprovers = append(v.PaperApprovers, p)
+		}
+	}
 }
 
 func nameSubject(v session.View, subject meeting.Subject) (meetingTitle, itemNumber string) {
@@ -256,11 +290,28 @@ func buildMembers(c agenda.MeetingContext) (out []Member) {
 		m.RecusalReason = c.State.Contents[meeting.ConsultationItem].RecusalReason(who)
 		m.Answer, _ = answers.Find(who, false)
 		m.LateAnswer, _ = answers.Find(who, true)
+		m.fillPaperAnswer(c)
 		out = append(out, m)
 	}
 
 	text.SortPeople(out, func(m Member) (int, string, string) { return m.Precedence, m.Name, string(m.ID) })
 	return out
+}
+
+func (m *Member) fillPaperAnswer(c agenda.MeetingContext) {
+	s := c.State
+	m.IsEntered = slices.ContainsFunc(s.ConsultationQuestions(), func(v meeting.Voting) bool { return v.Entered.Has(m.ID) })
+	m.CanEnterAnswer = s.People[c.Me].HasRole(meeting.Secretary) && m.ID != c.Me && s.People[m.ID].Member &&
+		(s.ConsultationStage() == meeting.StageOpen || s.ConsultationStage() == meeting.StageClosed)
+
+	for _, a := range []secretariat.Answer{m.Answer, m.LateAnswer} {
+		if len(a.Ballots) > 0 && a.EnteredBy == "" {
+			m.CanEnterAnswer = false
+		}
+		if scan := s.AnswerEntry(a).Scan; scan.Hash != "" {
+			m.Scans = append(m.Scans, scan)
+		}
+	}
 }
 
 func hasUnsentCommand(c agenda.MeetingContext) bool {
