@@ -45,7 +45,7 @@ func TestEveryPlaceOfTheDeskOpens(t *testing.T) {
 		visit("home.open_documents", "widget.Button", "desk.paste_agenda"),
 		visit("desk.tab_invitation", tab, "desk.column_recipient"),
 		step{"the sitting starts", send(meeting.OpenSitting{})},
-		visit("desk.tab_proceedings", tab, "notes.heading"),
+		visit("desk.tab_proceedings", tab, "proceedings.who"),
 		step{"the meeting ends", send(meeting.Close{})},
 		visit("place.documents", tab, "official.kind.minutes"),
 		step{"the page of the minutes is beside their text", func() error {

@@ -197,7 +197,7 @@ func (p *pictureTour) conclude() error {
 	return runAll(
 		p.send("van", meeting.RecordConclusion{Item: budgetItem, Text: "Thống nhất dự toán ngân sách năm 2027 như Sở Tài chính trình.\n" +
 			"Giao Sở Tài chính tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân thành phố."}),
-		p.openTab(s, "desk.tab_proceedings"), p.save(s, "proceedings", p.label("notes.heading")),
+		p.openTab(s, "desk.tab_proceedings"), p.save(s, "proceedings", p.label("proceedings.who")),
 		p.press(c, p.label("chair.review")), p.save(c, "conclusion", p.label("conclusion.approve")),
 		p.send("tuong", meeting.ApproveConclusion{Item: budgetItem, Number: 1}, meeting.Close{}),
 		p.openTab(s, "place.documents"),

@@ -53,7 +53,7 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 			return runAll(
 				c.tap(s, c.label("common.back")),
 				c.tap(s, c.label("desk.tab_proceedings")),
-				c.waitForText(s, c.label("notes.heading")),
+				c.waitForText(s, c.label("proceedings.who")),
 				c.typeText(s, "De nghi bo sung so lieu"),
 				c.pressKeys(s, "Return"),
 				c.waitForText(s, "De nghi bo sung so lieu"),

@@ -106,7 +106,7 @@ func (t *tab) attendanceButtons() fyne.CanvasObject {
 		request := protocol.GetAttendanceList.At(t.request.Meeting)
 		if t.shown.SittingCount > 1 {
 			request = request.Query("sitting", strconv.Itoa(n))
-			column.Add(widget.NewText(i18n.T("correct.sitting", n), widget.StyleStrong))
+			column.Add(widget.NewText(i18n.T("proceedings.sitting", n), widget.StyleStrong))
 		}
 
 		get := func(labelKey, format string) fyne.CanvasObject {
