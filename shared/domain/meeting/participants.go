@@ -60,6 +60,7 @@ type (
 	// roster. In a closed meeting it can only fill a Vacancy, or complete the list of those who attended.
 	SetParticipant struct {
 		Participant Participant `json:"participant"`
+		Replaces    text.Digest `json:"replaces,omitempty"`
 	}
 	// RemoveParticipant removes a participant from the meeting.
 	RemoveParticipant struct {
@@ -370,6 +371,7 @@ func (s State) withoutParticipant(who PersonID) State {
 	s.People = maps.Clone(s.People)
 	delete(s.People, who)
 	s = s.withoutActingSecretary(who)
+	s = s.withoutExcludedGuest(who)
 	s = s.withoutRSVP(who).withoutUnitAttendee(who)
 	s.Seating = s.Seating.Assign(who, 0)
 

@@ -50,7 +50,11 @@ func (d *DetailsForms) Open() {
 		Equal:     sameMeeting,
 		Current:   func() (desk.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
 		Set: func(current, want desk.MeetingForm) error {
-			return d.meeting.Submit(meeting.Describe{Description: want.Description(), WithoutBody: want.Body == "" && current.Body != ""})
+			return d.meeting.Submit(meeting.Describe{
+				Description: want.Description(),
+				WithoutBody: want.Body == "" && current.Body != "",
+				Replaces:    meeting.DigestOfDescription(current.Description()),
+			})
 		},
 		Describe: func() string { return i18n.T("desk.did_details") },
 	}
@@ -69,7 +73,7 @@ func (d *DetailsForms) Open() {
 	}
 
 	objects := x.objects()
-	if v := d.meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() { // autosaving a half-typed date would withdraw all replies
+	if v := d.meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() { // autosaving a half-typed date would outdate all replies
 		objects = append(x.objectsWithoutSchedule(), widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary))
 	}
 
