@@ -59,7 +59,7 @@ func newOffice(t testing.TB, m *agendatest.Meeting, user meeting.PersonID) *offi
 	official := officialdocs.New(d)
 	polls := consultations.New(d, desk)
 	calls := requests.New(d)
-	minute := minutes.New(d)
+	minute := minutes.New(d, noDrafts{})
 
 	o.models = map[string]func() any{
 		"meetings":     func() any { return a.Meetings() },
@@ -94,7 +94,7 @@ func newOffice(t testing.TB, m *agendatest.Meeting, user meeting.PersonID) *offi
 		"floor":     func() any { return floor.Floor("m") },
 		"people":    func() any { return floor.Participants("m") },
 		"requests":  func() any { return []any{calls.AssistanceRequests("m"), calls.Announcements("m")} },
-		"notes":     func() any { return []any{minute.NotesView("m", "", 20), minute.NoteTargets("m")} },
+		"notes":     func() any { return minute.Page("m", "") },
 		"documents": func() any { return official.Rows("m") },
 	}
 
@@ -135,3 +135,9 @@ func addStroke(t testing.TB, n int) meeting.Command {
 }
 
 func (o *office) wait(d time.Duration) { o.Now = o.Now.Add(d) }
+
+// noDrafts is a device on which nothing has been typed.
+type noDrafts struct{}
+
+func (noDrafts) LoadDraft(string) string  { return "" }
+func (noDrafts) SaveDraft(string, string) {}

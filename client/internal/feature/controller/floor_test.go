@@ -3,11 +3,13 @@
 package controller
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/sitting/chair"
+	"phonghop/client/internal/feature/sitting/minutes"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
@@ -88,7 +90,8 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 		return len(rows) == 1 && rows[0].BeingAnswered && delegate.Speakers.Floor(m.id).Speaker.ID == to
 	})
 	secretary.waitFor("the question on the projector and beside the notes", func() bool {
-		return len(secretary.Chair.Projector().Questions) == 1 && len(secretary.Minutes.NotesView(m.id, "", 1).Questions) == 1
+		isQuestion := func(e minutes.Entry) bool { return e.Question != nil }
+		return len(secretary.Chair.Projector().Questions) == 1 && slices.ContainsFunc(secretary.Minutes.Page(m.id, m.item).Entries, isQuestion)
 	})
 	if step := secretary.Chair.ConsoleView(m.id).NextStep; step.LabelTranslationKey != "question.settle" || !step.Enabled {
 		t.Errorf("the step during the answer is %+v", step)
@@ -140,9 +143,10 @@ func TestUnfinishedNoteKeepsItsItemAfterARestart(t *testing.T) {
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(d, 2)
-	d.waitFor("the item", func() bool { return d.Minutes.NotesView(m.id, "", 1).Target.ID == m.item })
-	d.Minutes.UpdateNoteDraft(m.id, "", "Đề nghị")
-	began := d.Minutes.NotesView(m.id, "", 1).TypingSince
+	d.waitFor("the item", func() bool { return d.Minutes.Page(m.id, m.item).Item.IsRunning })
+	turn := minutes.NewTurn(meeting.Placement{At: d.Minutes.Now(m.id).Truncate(time.Millisecond)})
+	turn.Text = "Đề nghị"
+	d.Minutes.PutTurn(m.id, m.item, turn)
 	d.mustSucceed(d.Device.Submit(m.id, meeting.AddItem{
 		ID:      "next",
 		Type:    meeting.ItemDiscuss,
@@ -155,8 +159,7 @@ func TestUnfinishedNoteKeepsItsItemAfterARestart(t *testing.T) {
 	d = startDevice(t, dir)
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("the next item", func() bool { return d.Speakers.Floor(m.id).Item == "next" })
-	d.Minutes.UpdateNoteDraft(m.id, "", "Đề nghị")
-	if v := d.Minutes.NotesView(m.id, "", 1); v.Target.ID != m.item || !v.TypingSince.Equal(began) {
-		t.Errorf("the note is for %q at %v, want %q at %v", v.Target.ID, v.TypingSince, m.item, began)
+	if got, _ := d.Minutes.Page(m.id, m.item).Turn(turn.ID); got.Text != turn.Text || !got.At.Equal(turn.At) {
+		t.Errorf("the turn is %+v, want %+v", got, turn)
 	}
 }

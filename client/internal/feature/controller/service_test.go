@@ -29,13 +29,15 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	})
 	office.mustSucceed(office.Speakers.GiveFloor(m.id, servertest.Delegate, false))
 	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).IsSpeaking })
-	office.waitFor("the speaker", func() bool { return office.Minutes.NotesView(m.id, "", 9).Speaker != "" })
-	speaker := office.Minutes.NotesView(m.id, "", 9).Speaker
+	office.waitFor("the speaker", func() bool { return len(office.Minutes.Page(m.id, m.item).Entries) == 1 })
+	proposed := *office.Minutes.Page(m.id, m.item).Entries[0].Turn
+	speaker := meeting.PersonID(servertest.Delegate)
 
 	r.Stop()
 	office.waitFor("offline", func() bool { return office.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
-	office.mustSucceed(office.Minutes.TakeNote(m.id, "", "Đề nghị làm rõ số liệu"))
+	office.Minutes.TypeTurn(m.id, m.item, proposed, "", "Đề nghị làm rõ số liệu")
+	office.Minutes.SaveTexts(m.id)
 	office.mustSucceed(office.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất phương án 1"}))
 	delegate.mustSucceed(delegate.Device.Submit(m.id, meeting.RequestService{
 		Call: secretariat.ServiceRequestID(uuid.NewString()),
@@ -43,7 +45,7 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 		Text: "Phụ lục 3 ở đâu?",
 	}))
 
-	if rows := office.Minutes.NotesView(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
+	if rows := office.Minutes.LatestTurns(m.id, m.item, 9); len(rows) != 1 || rows[0].Speaker != speaker {
 		t.Errorf("without the server: %+v", rows)
 	}
 
@@ -64,13 +66,13 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Requests.Announcements(m.id)) == 1 })
 	office.waitFor("the note on the server", func() bool { return office.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
 
-	rows := office.Minutes.NotesView(m.id, "", 9).Rows
+	rows := office.Minutes.LatestTurns(m.id, m.item, 9)
 	if len(rows) != 1 || rows[0].Speaker != speaker || time.Since(rows[0].At) > time.Minute {
 		t.Errorf("on the server: %+v", rows)
 	}
 
 	approveAndClose(office, delegate, m)
-	if v := delegate.Minutes.NotesView(m.id, "", 9); v.CanTakeNotes || len(v.Rows) != 0 {
+	if v := delegate.Minutes.Page(m.id, m.item); v.CanRead || len(v.Entries) != 0 {
 		t.Errorf("a delegate reads %+v", v)
 	}
 	if len(office.noticeCodes)+len(delegate.noticeCodes) != 0 {

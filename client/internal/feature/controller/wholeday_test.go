@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/chair"
+	"phonghop/client/internal/feature/sitting/minutes"
 	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/attendance"
@@ -313,9 +314,12 @@ func (d *sessionScenario) takeNote(speaker meeting.PersonID) {
 	})
 	d.secretary.waitFor("the speaker", func() bool {
 		return d.secretary.Speakers.Floor(d.meetingID).Speaker.ID == speaker &&
-			d.secretary.Minutes.NotesView(d.meetingID, "", 10).Target.ID == now
+			d.secretary.Minutes.Page(d.meetingID, now).Item.IsRunning
 	})
-	d.mustSucceed(d.secretary.Minutes.TakeNote(d.meetingID, "", "Đề nghị bổ sung số liệu"))
+	turn := minutes.NewTurn(meeting.Placement{})
+	turn.Text = "Đề nghị bổ sung số liệu"
+	d.secretary.Minutes.PutTurn(d.meetingID, now, turn)
+	d.secretary.Minutes.SaveTexts(d.meetingID)
 	d.secretary.waitFor("the note is kept", func() bool { return d.secretary.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
 	d.expectedRecord.speakersOfNotesByItem[now] = append(d.expectedRecord.speakersOfNotesByItem[now], speaker)
 }

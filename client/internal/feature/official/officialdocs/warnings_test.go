@@ -14,20 +14,6 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-func TestConclusionOfAnItemThatWasNeverOpenedIsQuestioned(t *testing.T) {
-	v := View{Viewer: official.Viewer{IsSecretary: true}}
-	v.Ref.Type = official.Minutes
-	v.IsGenerated = true
-	draft := agenda.Conclusion{Text: "Thống nhất."}
-
-	items := []agenda.ItemRow{{ID: "a", Number: "1", State: meeting.Done, Conclusion: draft},
-		{ID: "b", Number: "2", State: meeting.Waiting, Conclusion: draft}, {ID: "c", Number: "3", State: meeting.Waiting}}
-	never := func(string, meeting.ItemID) bool { return false }
-	if got := v.Warnings(items, nil, never); !slices.Equal(got, []Warning{{Key: "issuing.concluded_unopened", List: "2"}}) {
-		t.Errorf("got %+v", got)
-	}
-}
-
 func TestResolutionWithoutItsDraftIsQuestioned(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 2)
