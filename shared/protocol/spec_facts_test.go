@@ -440,6 +440,9 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 		if row[0] == "entries.read" { // everybody who has an entry
 			want = append(want, "chair", "member")
 		}
+		if row[0] == "conclusion.approve" { // not a secretary who acts for the chair
+			want = []string{"chair"}
+		}
 		if row[0] == "question.ask" { // the speaker and those waiting may ask too
 			want = append(want, "member", "invited")
 		}

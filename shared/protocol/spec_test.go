@@ -77,6 +77,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"ConfigureOfficial":      reflect.TypeFor[protocol.ConfigureOfficial](),
 	"SubmitOfficial":         reflect.TypeFor[protocol.SubmitOfficial](),
 	"OfficialFile":           reflect.TypeFor[protocol.OfficialFile](),
+	"PaperApproval":          reflect.TypeFor[protocol.PaperApproval](),
 	"NumberOfficial":         reflect.TypeFor[protocol.NumberOfficial](),
 	"IssueOfficial":          reflect.TypeFor[protocol.IssueOfficial](),
 	"BeginSigning":           reflect.TypeFor[protocol.BeginSigning](),

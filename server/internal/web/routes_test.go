@@ -244,7 +244,7 @@ var routeCases = []routeCase{
 	route(protocol.GetDraftPage, "O18", allowSecretaryOnly),
 	route(protocol.ConfigureDocument, "O14", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.SubmitForApproval, "O5", allowSecretaryOnly).withBody("no JSON"),
-	route(protocol.ApproveOnPaper, "C59", allowSecretaryOnly).withBody("no JSON"),
+	route(protocol.ApproveOnPaper, "C62", allowSecretaryOnly).withBody("no JSON"),
 	route(protocol.ApproveDocument, "O5", allowIfBoth(allowParticipants, allowOnly(protocol.CodeNotAllowed, servertest.Chair))).
 		withBody("no JSON"),
 	route(protocol.NumberDocument, "O6", allowSecretaryOnly).withBody("no JSON"),

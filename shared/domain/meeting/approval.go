@@ -20,10 +20,9 @@ import (
 // That is a chair who sees it. A chair who is also a secretary has it only if no other such chair is without that role, so a
 // secretary gains nothing by making herself a second chair.
 func (s State) MayApprove(who PersonID, item ItemID) bool {
-	isReadingChair := func(p Participant) bool { return p.HasRole(Chair) && (item == "" || s.MaySeeItem(p.Person, item)) }
-	isOnlyChair := func(p Participant) bool { return !p.HasRole(Secretary) && isReadingChair(p) }
-	p := s.People[who]
-	return isReadingChair(p) && (!p.HasRole(Secretary) || s.firstByPrecedence(isOnlyChair) == "")
+	isReadingChair := func(id PersonID) bool { return s.People[id].HasRole(Chair) && (item == "" || s.MaySeeItem(id, item)) }
+	isOnlyChair := func(p Participant) bool { return !p.HasRole(Secretary) && isReadingChair(p.Person) }
+	return isReadingChair(who) && (!s.People[who].HasRole(Secretary) || s.firstByPrecedence(isOnlyChair) == "")
 }
 
 // Approvers lists, by precedence, who may approve what submitter has submitted. item is as in MayApprove.

@@ -78,7 +78,7 @@ const (
 
 // Refusal codes of an approval.
 const (
-	MayNotApprove            Code = "may_not_approve"            // see State.MayApprove; a secretary also cannot enter an approval as her own
+	MayNotApprove            Code = "may_not_approve"            // see State.MayApprove; nor may a secretary name herself
 	OwnSubmission            Code = "own_submission"             // the approver, or the only possible one, is the person who submits
 	ApprovedBeforeSubmission Code = "approved_before_submission" // the paper is older than the submission
 	NeedsSignedScan          Code = "needs_signed_scan"          // see official.Version.NeedsSignedScan

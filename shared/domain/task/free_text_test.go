@@ -22,7 +22,7 @@ var appendOnlyKinds = []string{
 	"stroke.add", "strokes.replace", // an edited note gets a new ID, and erases only the ID that its writer saw
 	"note.edit", // of release 0.1.0; it keeps both texts
 	"task.assign", "task.report", "task.ask", "task.answer", "task.set_due", "task.reassign", "task.decline", "task.submit",
-	"task.confirm", "task.return", "task.withdraw", "task.take_over",
+	"task.confirm", "task.return", "task.withdraw", "task.take_over", "task.enter_result",
 }
 
 // restatingKinds lists the commands whose text belongs to a statement about one person, such as the reason of a reply. A new

@@ -1,5 +1,3 @@
-// Package entryfields has the form fields with which a secretary states when a fact happened, and how she knows it (SPEC [C50]).
-// Use it only on the main goroutine.
 package entryfields
 
 import (
@@ -122,7 +120,8 @@ func (f *Fields) drawScan() fyne.CanvasObject {
 	case f.state.isUploading:
 		return widget.NewText(i18n.T("entry.uploading"), widget.StyleSecondary)
 	case f.state.scan.Hash == "":
-		return widget.NewWrappingRow(8, widget.NewButton(i18n.T("entry.attach_scan"), widget.ButtonTinted, f.pickScan).WithIcon(icons.Upload))
+		attach := widget.NewButton(i18n.T("entry.attach_scan"), widget.ButtonTinted, f.pickScan)
+		return widget.NewWrappingRow(8, attach.WithIcon(icons.Upload))
 	}
 
 	remove := widget.NewButton(i18n.T("entry.remove_scan"), widget.ButtonTinted, func() {

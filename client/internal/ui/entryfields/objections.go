@@ -17,7 +17,8 @@ import (
 func ObjectionBanners(env shell.Env, meetingID string, objections []agenda.OpenObjection) (out []fyne.CanvasObject) {
 	for _, o := range objections {
 		said := i18n.T("entry.objects", o.Name, o.Text)
-		out = append(out, widget.NewBanner(widget.BannerNotice, said, i18n.T("entry.reply"), func() { askForAnswer(env, meetingID, o, said) }))
+		answer := func() { askForAnswer(env, meetingID, o, said) }
+		out = append(out, widget.NewBanner(widget.BannerNotice, said, i18n.T("entry.reply"), answer))
 	}
 	return out
 }
