@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// EnterResult states for the assignee that the task is done, whether or not they have accepted it (SPEC [Z10]). The assigner and the
+// EnterResult states for the assignee that the task is done, whether or not they have accepted it (SPEC [Z11]). The assigner and the
 // clerk may send it, and so may an actor whose MayAssignFor has the assigner. It can correct an earlier entry, but never replaces a
 // result that the assignee has submitted.
 type EnterResult struct {

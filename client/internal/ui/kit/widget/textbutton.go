@@ -8,7 +8,7 @@ import (
 )
 
 // TextButton is a text that can be pressed, such as a name in a dense list or above a paragraph. It has a background only while it
-// is selected or under the mouse. With a mouse it is lower than a Button.
+// is selected or under the mouse. With a mouse, one that is no row is only as high as a line of text.
 type TextButton struct {
 	Pressable
 	text       *Text
@@ -17,11 +17,10 @@ type TextButton struct {
 	isSelected bool
 }
 
-// Lengths of a TextButton at 100 % scale. The heights are those at mouse density.
+// Lengths of a TextButton at 100 % scale. The height is that of a button in a text, at mouse density.
 const (
-	textRowPadding      = 8
-	textRowHeight       = 29
-	textButtonMinHeight = 24
+	textRowPadding      = 10
+	textButtonMinHeight = 28
 )
 
 // NewTextButton creates a button whose text starts at its left edge, so that it lines up with other text.
@@ -66,11 +65,8 @@ func (b *TextButton) NaturalWidth() float32 {
 }
 
 func (b *TextButton) minHeight() float32 {
-	switch {
-	case !theme.HasMouseDensity():
+	if b.isRow || !theme.HasMouseDensity() {
 		return theme.ControlSize()
-	case b.isRow:
-		return theme.Scaled(textRowHeight)
 	}
 	return theme.Scaled(textButtonMinHeight)
 }
