@@ -14,7 +14,7 @@ func resultByPhone(step string, doneAt time.Time) task.EnterResult {
 	return task.EnterResult{Ref: taskRef, Message: newMessage(step, "Đã xong"), Entry: entry.Source{At: doneAt, Evidence: entry.Phone}}
 }
 
-func TestEnteredResultCountsFromTheDayItWasDone(t *testing.T) { // [Z10]
+func TestEnteredResultCountsFromTheDayItWasDone(t *testing.T) { // [Z11]
 	w := newFixtureWithTask(t) // due on 15 December
 	w.now = parseTime("2026-12-18 09:00")
 	done := resultByPhone("e1", parseTime("2026-12-14 12:00"))
@@ -35,7 +35,7 @@ func TestEnteredResultCountsFromTheDayItWasDone(t *testing.T) { // [Z10]
 	w.mustDo(t, leadAssignee, objection)
 }
 
-func TestEntryNeverReplacesTheAssigneesOwnResult(t *testing.T) { // [Z10]
+func TestEntryNeverReplacesTheAssigneesOwnResult(t *testing.T) { // [Z11]
 	w := newFixtureWithTask(t)
 	w.mustDo(t, clerk, resultByPhone("e1", noon))
 
