@@ -166,7 +166,8 @@ func TestSpeakingTimeFollowsTheRecord(t *testing.T) {
 	r.at("03-10 08:07").do(chair, meeting.EndSpeech{Item: "fee", Person: binh})
 	r.at("03-10 08:20").do(chair, meeting.GiveFloor{Item: "fee", To: an})
 	r.at("03-10 08:30").do(chair, meeting.SetItemState{Item: "road", To: meeting.Running}, meeting.GiveFloor{Item: "road", To: an})
-	r.at("03-10 08:31").do(secretary, meeting.TakeNote{Item: "road", Note: "n", Text: "Đề nghị làm đường"})
+	turn := meeting.Placement{Speaker: an, At: time.Unix(r.now.Load(), 0)} // the time of the tap
+	r.at("03-10 08:31").do(secretary, meeting.WriteNote{Item: "road", Note: "n", Placement: turn, Text: "Đề nghị làm đường"})
 	r.at("03-10 08:33").do(chair, meeting.Close{})
 	speeches := func() any {
 		return perPerson(r.compute(chair, march), func(p protocol.PersonFigures) [2]int {
@@ -176,7 +177,8 @@ func TestSpeakingTimeFollowsTheRecord(t *testing.T) {
 
 	assertEqual(t, "speeches and minutes", speeches(), map[meeting.PersonID][2]int{chair: {}, an: {3, 18}, binh: {1, 2}})
 	assertEqual(t, "the silent chair's meetings with speeches", r.compute(chair, march).People[0].MeetingsWithSpeeches, 1)
-	r.do(secretary, meeting.CorrectSpeaker{Item: "road", Note: "n", Speaker: binh, Reason: "Bấm nhầm"})
+	turn.Speaker = binh
+	r.do(secretary, meeting.PlaceNote{Item: "road", Note: "n", Placement: turn})
 	assertEqual(t, "after a correction", speeches(), map[meeting.PersonID][2]int{chair: {}, an: {2, 15}, binh: {2, 5}})
 }
 

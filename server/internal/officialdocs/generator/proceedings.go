@@ -41,7 +41,8 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 	out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "concluded", Blocks: s.conclusionBlocks(item)})
 
 	last := indexOfPostponementOrWithdrawal(item)
-	if last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
+	isInOtherSitting := last > 0 && item.Entries[last].Sitting != item.Entries[last-1].Sitting
+	if isInOtherSitting && len(s.Meeting.Sittings) > 1 && !item.Entries[last].Change.IsWrittenUp {
 		out.Blocks = append(out.Blocks, decree30.BlockGroup{
 			ID:     "outcome sitting",
 			Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)},

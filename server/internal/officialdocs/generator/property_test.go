@@ -1,6 +1,7 @@
 package generator
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
@@ -12,6 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"phonghop/server/internal/officialdocs/record"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
@@ -190,8 +192,11 @@ func (m *randomMeeting) documentTextAboutSitting(number int) string {
 	data := m.data()
 	sitting := data.Meeting.Sittings[number-1]
 	data.Meeting.Sittings = data.Meeting.Sittings[:1]
+
+	// The order and the numbers are those of the whole meeting. They change when a later sitting takes an item that this one put off.
+	slices.SortFunc(data.Meeting.Items, func(a, b record.Item) int { return cmp.Compare(a.ID, b.ID) })
 	for i := range data.Meeting.Items {
-		data.Meeting.Items[i].Number = "" // a later sitting may show that another item was taken first
+		data.Meeting.Items[i].Number = ""
 	}
 
 	text := fmt.Sprintln(data.attendancePart(sitting), data.noticeIntroText(sitting), plainText(data.Attendance(sitting).Document()))

@@ -25,7 +25,7 @@ import (
 type recordedMeeting struct {
 	*randomMeeting
 	turns    map[secretariat.NoteID]writtenTurn
-	counts   map[meeting.VoteID]meeting.ItemID
+	counts   map[meeting.VoteID]meeting.RecordCount
 	sittings map[int]meeting.SittingRecorded // as last recorded, by number
 }
 
@@ -93,6 +93,24 @@ func (m *recordedMeeting) recorderStep() {
 	}
 }
 
+// tapStep is a step of randomMeeting. That may give a turn to another speaker, and checks the result itself.
+func (m *recordedMeeting) tapStep() {
+	m.forgetTaps()
+	m.step()
+	for id, turn := range m.turns {
+		note, _ := m.state.Secretariat[turn.item].Note(id)
+		m.turns[id] = writtenTurn{turn.item, note.Speaker}
+	}
+}
+
+// forgetTaps gives each sitting an empty set of the people who acted in it, because the secretary's record overrides their taps.
+func (m *recordedMeeting) forgetTaps() {
+	m.activePeopleBySitting = nil
+	for range m.state.Sittings {
+		m.activePeopleBySitting = append(m.activePeopleBySitting, map[string]bool{})
+	}
+}
+
 func (m *recordedMeeting) anySitting() int {
 	return rapid.IntRange(1, max(1, len(m.state.Sittings))).Draw(m.rt, "sitting")
 }
@@ -140,8 +158,9 @@ func (m *recordedMeeting) recordAnyCount(item meeting.ItemID) {
 	v, _ := m.state.Contents[item].FindVote(id)
 	present := m.state.RollForCount(item, v, date).CountVotersPresent()
 	tally := poll.ManualTally{Counts: []int{present, 0, 0}, Cast: present, Chairman: -1}
-	if m.enter(meeting.RecordCount{Item: item, VoteDated: date, Tally: tally}) {
-		m.counts[id] = item
+	count := meeting.RecordCount{Item: item, VoteDated: date, Tally: tally}
+	if m.enter(count) {
+		m.counts[id] = count
 	}
 }
 
@@ -175,10 +194,14 @@ func (m *recordedMeeting) checkRecord(minutes string) {
 
 	for id, turn := range m.turns {
 		speaker, _ := m.state.Person(turn.speaker)
-		expectIn(turn.item, `(?m)^- [^:\n]*`+regexp.QuoteMeta(speaker.Name)+`[^:\n]*: (?:.*\n[^-\n]*?)*?`+string(id))
+		expectIn(turn.item, `(?m)^- \S+ (?:chí )?`+regexp.QuoteMeta(speaker.Name)+`[^:\n]*: (?:\S+\n)*`+string(id))
 	}
-	for id, item := range m.counts {
-		expectIn(item, "“"+string(id)+"”")
+	for id, count := range m.counts {
+		expectIn(count.Item, "“"+string(id)+"”")
+		protocol, err := m.data().VoteProtocol(count.Item, id)
+		if err != nil || (count.IsTimeUnknown && clockTime.MatchString(plainText(protocol))) {
+			m.t.Fatalf("the protocol of %+v: %v\n%s", count, err, plainText(protocol))
+		}
 	}
 	for _, item := range publicItems {
 		if c, _ := m.state.Contents[item].Conclusion(); c.Text != "" {
@@ -209,18 +232,25 @@ func (m *recordedMeeting) checkNoTimeOf(number int, header string) {
 		text += "\n" + data.closingText(sitting)
 	}
 
-	for id, item := range m.counts {
-		recorded, _ := data.Meeting.Item(item)
-		for _, e := range recorded.Entries {
-			if e.Vote != nil && e.Vote.ID == id && e.Sitting == number {
-				text += "\n" + m.protocolText(data, item, e.Vote)
-			}
-		}
-	}
-
 	if clockTime.MatchString(text) || strings.Contains(text, blank+" giờ") {
 		m.t.Fatalf("sitting %d has no known times:\n%s", number, text)
 	}
+}
+
+func TestPostponementThatIsWrittenUpIsNotDated(t *testing.T) {
+	s := newCommune(t).open(sevenMembers...)
+	s.speak("m3", "Ý một")
+	s.at(24, 11, 0).mustExecute(chairman, meeting.EndSitting{})
+	s.at(24, 12, 0).mustExecute(secretary,
+		meeting.RecordItem{Item: "fee", State: meeting.Postponed, Reason: "Thiếu số liệu"},
+		meeting.RecordItem{Item: "road", State: meeting.Postponed, Reason: "Ghi nhầm"})
+	s.at(24, 14, 0).mustExecute(chairman, openSitting())
+	s.at(24, 15, 0).mustExecute(chairman, meeting.Close{})
+	s.at(25, 8, 0).mustExecute(secretary, meeting.RecordItem{Item: "road", State: meeting.Done})
+
+	minutes := s.documentTextsByKind()["minutes"]
+	wantInDocument(t, minutes, true, "Ý một.\nNội dung này được hoãn lại. Lý do: Thiếu số liệu.")
+	wantInDocument(t, minutes, false, "Ngoài các buổi họp", "Ghi nhầm", "đưa trở lại")
 }
 
 func TestRandomRecordedMeetingsHaveTrueDocuments(t *testing.T) {
@@ -230,7 +260,7 @@ func TestRandomRecordedMeetingsHaveTrueDocuments(t *testing.T) {
 		m := &recordedMeeting{
 			randomMeeting: &randomMeeting{meetingScript: newCommune(rt), rt: rt, reached: reached},
 			turns:         map[secretariat.NoteID]writtenTurn{},
-			counts:        map[meeting.VoteID]meeting.ItemID{},
+			counts:        map[meeting.VoteID]meeting.RecordCount{},
 			sittings:      map[int]meeting.SittingRecorded{},
 		}
 		m.translate = func() func(string, ...any) string { return translate }
@@ -247,11 +277,8 @@ func TestRandomRecordedMeetingsHaveTrueDocuments(t *testing.T) {
 		m.at(24, 9, 0)
 
 		for range pick(m.randomMeeting, 40, 10, 80) {
-			for len(m.activePeopleBySitting) < len(m.state.Sittings) {
-				m.activePeopleBySitting = append(m.activePeopleBySitting, map[string]bool{})
-			}
 			if m.state.Phase == meeting.Open && pick(m.randomMeeting, true, false) {
-				m.step()
+				m.tapStep()
 			} else {
 				m.recorderStep()
 			}
@@ -260,13 +287,7 @@ func TestRandomRecordedMeetingsHaveTrueDocuments(t *testing.T) {
 			return true
 		}
 
-		for len(m.activePeopleBySitting) < len(m.state.Sittings) {
-			m.activePeopleBySitting = append(m.activePeopleBySitting, map[string]bool{})
-		}
-		for _, people := range m.activePeopleBySitting {
-			clear(people) // the secretary's record overrides the taps
-		}
-
+		m.forgetTaps()
 		documents := m.documentTextsByKind()
 		m.checkRecord(documents["minutes"])
 		m.checkAttendance(documents)

@@ -23,15 +23,20 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 	for _, n := range b.state.Secretariat[item].Notes {
 		if n.IsStated {
 			sitting := b.state.SittingOfNote(item, n.At)
+			var duration time.Duration
 			if i, ok := speechOfNote[n.ID]; ok && history[i].speaker == n.Speaker {
 				notes[i] = append(notes[i], n.Text)
 				continue
 			} else if ok && len(notes[i]) == 0 {
 				history[i].speaker = "" // the floor was given to the wrong person
+				duration = history[i].duration
 			}
 
 			if !n.IsBlank() {
 				speech := Speech{Speaker: b.personAt(sitting, n.Speaker), Notes: []string{n.Text}}
+				if n.Speaker != "" {
+					speech.Duration = duration
+				}
 				loose = append(loose, Entry{At: n.At, Sitting: sitting, Speech: &speech})
 			}
 			continue

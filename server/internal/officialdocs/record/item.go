@@ -70,10 +70,12 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	next := itemEvent{at: e.At, sitting: b.currentSittingNumber()}
 	switch body := e.Body.(type) {
 	case meeting.ItemStateSet:
-		if b.state.Phase == meeting.Closed {
-			next.sitting = len(b.sittings) // a secretary is writing it up
+		if b.isWriteUp(e) {
+			next.sitting = len(b.sittings)
+			b.item(body.ID).writeUpState(body.State, next)
+		} else {
+			b.item(body.ID).setState(body.State, next)
 		}
-		b.item(body.ID).setState(body.State, next)
 		b.item(body.ID).trackStop(body.State, next)
 	case meeting.ItemReasonSet:
 		if all := b.item(e.Item).entries; len(all) > 0 && all[len(all)-1].change != nil {
@@ -125,6 +127,12 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	}
 
 	b.trackRunningItem(e)
+}
+
+// isWriteUp reports whether an event is a secretary's statement about a sitting that is over.
+func (b *meetingRecordBuilder) isWriteUp(e meeting.Event) bool {
+	isOwnEntry := e.For == "" && e.By != b.state.Presiding && b.state.People[e.By].HasRole(meeting.Secretary)
+	return b.state.Phase == meeting.Closed || (b.state.Phase == meeting.Adjourned && isOwnEntry)
 }
 
 // endSpeech ends the speech in progress, if there is one.
@@ -258,6 +266,24 @@ func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 	}
 
 	h.entries = append(h.entries, next)
+}
+
+// writeUpState is like setState for a state that a secretary enters afterwards. That replaces a postponement or a withdrawal,
+// because the meeting itself has not changed its mind.
+func (h *itemHistory) writeUpState(to meeting.ItemState, next itemEvent) {
+	for i, e := range slices.Backward(h.entries) {
+		if e.change != nil {
+			if e.change.To != meeting.Waiting {
+				h.entries = slices.Delete(h.entries, i, i+1)
+			}
+			break
+		}
+	}
+
+	if to == meeting.Postponed || to == meeting.Withdrawn {
+		next.change = &AgendaChange{To: to, IsWrittenUp: true}
+		h.entries = append(h.entries, next)
+	}
 }
 
 // placeQuestion puts a question at the end of the item's history. This happens when the question is asked, and again

@@ -219,6 +219,8 @@ type AgendaChange struct {
 	// To is meeting.Postponed, meeting.Withdrawn or meeting.Waiting.
 	To     meeting.ItemState
 	Reason string
+	// IsWrittenUp is true if a secretary entered it after a sitting. It may then have happened in any sitting up to that one.
+	IsWrittenUp bool
 }
 
 // Conclusion is the chair's conclusion on an item.
