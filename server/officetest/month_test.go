@@ -67,6 +67,7 @@ func TestMonth(t *testing.T) {
 			m.holdPoll()
 			m.issue(pollID, official.OpinionSummary, chair)
 			m.checkStatistics()
+			m.checkPeopleWithoutAccount()
 		})
 	}
 }
@@ -519,4 +520,28 @@ func (m *month) checkStatistics() {
 	if tasks := got.UnitTotal; tasks.TasksOnTime != 1 || tasks.TasksLate != 0 || tasks.TasksOpen != 1 {
 		m.t.Errorf("tasks: %+v, want one on time and one open", tasks)
 	}
+}
+
+// checkPeopleWithoutAccount checks that they are still in their meeting after the restart, that the audit log names them, and
+// that the meeting can be exported.
+func (m *month) checkPeopleWithoutAccount() {
+	var log protocol.AuditLog
+	m.call(secretary, http.MethodGet, "/v1/audit", nil, &log)
+	people := m.state(secretary, hamletID).People
+
+	for _, p := range hamletAttendees[1:] {
+		if people[p.Person].Name != p.Name {
+			m.t.Errorf("%s is no longer a participant", p.Name)
+		}
+		isAboutThem := func(e protocol.AuditRecord) bool {
+			return e.What == protocol.AuditAttendanceCorrected && strings.HasPrefix(e.Title, p.Name)
+		}
+		if !slices.ContainsFunc(log.Records, isAboutThem) {
+			m.t.Errorf("the audit log does not say that the attendance of %s was entered", p.Name)
+		}
+	}
+
+	dossier := protocol.Dossier{Office: "H26.12", Number: "02.VP", Retention: 1}
+	m.verifyExport(secretary, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: hamletID, Dossier: dossier})
+	m.verifyExport(secretary, protocol.ExportRequest{Kind: protocol.ExportData})
 }

@@ -94,7 +94,7 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 			continue
 		}
 
-		var removed []meeting.PersonID
+		var removed []meeting.PersonID // with those who never had an account, because they cannot read an item either
 		hasSecretary := false
 		for who, roles := range s.body.RolesByPerson {
 			if _, inRoster := people[roster.PersonID(who)]; !inRoster {

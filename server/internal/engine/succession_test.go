@@ -179,3 +179,30 @@ func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 		}
 	})
 }
+
+// A person without an account stays in the meeting, and does not count as a reader of a restricted item.
+func TestPersonWithoutAccountIsNoReader(t *testing.T) { // [C57]
+	withFixture(t, func(t *testing.T, fx *fixture) {
+		fx.createDraft()
+		citizen := meeting.Participant{Person: "citizen", Name: "Lê Văn Bảy", HasNoAccount: true}
+		fx.mustSubmit("desk", "m1", meeting.SetParticipant{Participant: citizen})
+		fx.mustSubmit("desk", "m1", meeting.SetAudience{ID: "i2", Restricted: true, Audience: []meeting.PersonID{"citizen", "desk"}})
+		change := meeting.ChangeItem{ID: "i2", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Kín", Reporter: "citizen"}}
+
+		fx.reopen()
+		if r := fx.submitAndWait("clerk", "m1", change); r.Code != "not_found" {
+			t.Fatalf("a restart has given the item to another secretary: %+v", r)
+		}
+
+		successor := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true}
+		for _, c := range []roster.Command{roster.SetPerson{Person: successor}, roster.RemovePerson{Person: "desk"}} {
+			if err := fx.registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, c); err != nil {
+				t.Fatal(err)
+			}
+		}
+
+		time.Sleep(time.Minute)
+		fx.reopen()
+		fx.mustSubmit("clerk", "m1", change)
+	})
+}

@@ -179,7 +179,7 @@ func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audi
 		return audit.Entry{
 			Action: protocol.AuditParticipantRemoved,
 			Object: string(e.Person),
-			Title:  r.Log.NameOf(string(e.Person)) + " · " + s.PublicTitle(),
+			Title:  r.nameIn(s, e.Person) + " · " + s.PublicTitle(),
 		}, true
 	case meeting.ItemAdded:
 		return r.audienceEntry(s, e.ID, e.Restricted, e.Audience), e.Restricted || len(e.Audience) > 0
@@ -224,7 +224,7 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 
 	switch e := event.Body.(type) {
 	case official.VersionApproved:
-		return r.withPaperApprover(step(protocol.AuditApproved, e.Target, e.Hash), e.OnPaper.Approver)
+		return r.withPaperApprover(s, step(protocol.AuditApproved, e.Target, e.Hash), e.OnPaper.Approver)
 	case official.VersionSigned:
 		var roles []string
 		for _, signature := range e.Signatures {
@@ -250,7 +250,7 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 		return audit.Entry{
 			Action: protocol.AuditAttendanceCorrected,
 			Object: string(e.Person),
-			Title:  r.Log.NameOf(string(e.Person)) + " · " + s.PublicTitle(),
+			Title:  r.nameIn(s, e.Person) + " · " + s.PublicTitle(),
 			Detail: string(e.As),
 		}
 	}
@@ -262,7 +262,7 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 func (r Recorder) audienceEntry(s meeting.State, item meeting.ItemID, restricted bool, audience []meeting.PersonID) audit.Entry {
 	names := make([]string, len(audience))
 	for i, person := range audience {
-		names[i] = r.Log.NameOf(string(person))
+		names[i] = r.nameIn(s, person)
 	}
 
 	action := protocol.AuditAudienceSet
@@ -274,10 +274,18 @@ func (r Recorder) audienceEntry(s meeting.State, item meeting.ItemID, restricted
 }
 
 // withPaperApprover turns the entry of an approval into that of a secretary who entered it, unless approver is "".
-func (r Recorder) withPaperApprover(e audit.Entry, approver meeting.PersonID) audit.Entry {
+func (r Recorder) withPaperApprover(s meeting.State, e audit.Entry, approver meeting.PersonID) audit.Entry {
 	if approver != "" {
 		e.Action = protocol.AuditApprovalEntered
-		e.Title = r.Log.NameOf(string(approver)) + " · " + e.Title
+		e.Title = r.nameIn(s, approver) + " · " + e.Title
 	}
 	return e
+}
+
+// nameIn returns the name of a participant. Only the meeting knows that of a person without an account.
+func (r Recorder) nameIn(s meeting.State, who meeting.PersonID) string {
+	if p, _ := s.Person(who); p.HasNoAccount {
+		return p.Name
+	}
+	return r.Log.NameOf(string(who))
 }
