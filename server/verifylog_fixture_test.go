@@ -23,6 +23,7 @@ import (
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
@@ -200,6 +201,8 @@ func (f *verifyLogFixture) numberInvitation(hash string) {
 	ctx := f.t.Context()
 	ref := meeting.OfficialRef{Type: official.Invitation}
 	office := official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{})
+	chair := meeting.Participant{Person: "chair", Name: "Chủ tịch", Roles: []meeting.Role{meeting.Chair}, HasNoAccount: true}
+	f.mustDo(meeting.SetParticipant{Participant: chair})
 
 	noError(f.t, errors.Join(
 		f.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: office}),
@@ -212,7 +215,9 @@ func (f *verifyLogFixture) numberInvitation(hash string) {
 			Signers:     official.Signers{Chair: official.Signer{Person: firstSecretaryID}},
 		}),
 		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.ApproveOfficial{
+			Entered:     meeting.Entered{Entry: entry.Source{Evidence: entry.Paper}},
 			OfficialRef: ref,
+			OnPaperBy:   chair.Person,
 			Version:     1,
 			Hash:        hash,
 			TextDigest:  hash,

@@ -20,8 +20,11 @@ func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
 		Phase:    meeting.Closed,
 		Sittings: []meeting.Sitting{{Started: closed.Add(-time.Hour), Ended: closed}},
 		People: map[meeting.PersonID]meeting.Participant{
-			"secretary": {Roles: []meeting.Role{meeting.Secretary}}, "chair": {Roles: []meeting.Role{meeting.Chair}},
-			"insider": {}, "member": {}, "guest": {Roles: []meeting.Role{meeting.Guest}},
+			"secretary": {Person: "secretary", Roles: []meeting.Role{meeting.Secretary}},
+			"chair":     {Person: "chair", Roles: []meeting.Role{meeting.Chair}},
+			"insider":   {Person: "insider"},
+			"member":    {Person: "member"},
+			"guest":     {Person: "guest", Roles: []meeting.Role{meeting.Guest}},
 		},
 		Agenda: []meeting.ItemID{"closed"},
 		Items:  map[meeting.ItemID]meeting.AgendaItem{"closed": {Restricted: true, Audience: []meeting.PersonID{"chair", "insider"}}},
@@ -74,7 +77,7 @@ func TestNoticeOfConclusionsWaitsAfterTheMinutesAreIssued(t *testing.T) {
 	}
 
 	for conclusions, want := range []int{0, 1} {
-		s.Contents = map[meeting.ItemID]meeting.Content{"road": {Conclusions: make([]meeting.Conclusion, conclusions)}}
+		s.Contents = map[meeting.ItemID]meeting.Content{"road": {Conclusions: []meeting.Conclusion{{Text: "Thống nhất"}}[:conclusions]}}
 		got := unsubmittedNoticesOf(s, closed)
 		if len(got) != want || (want == 1 && (got[0].Type != official.Notice || len(got[0].Groups[0].People) != 1)) {
 			t.Errorf("with %d conclusions: %+v", conclusions, got)

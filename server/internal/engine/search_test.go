@@ -101,7 +101,11 @@ func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 		})
 
 		fx.mustSubmit("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Giao lập phương án cũ"})
-		fx.mustSubmit("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Thống nhất chủ trương.\n\nGiao Sở Xây dựng hoàn thiện."})
+		fx.mustSubmit("desk", "m1", meeting.RecordConclusion{
+			Item:     "i1",
+			Text:     "Thống nhất chủ trương.\n\nGiao Sở Xây dựng hoàn thiện.",
+			Replaces: text.BaseOf("Giao lập phương án cũ"),
+		})
 		starts := time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
 		fx.mustSubmit("desk", "m2", meeting.Create{
 			Description: meeting.Description{Title: "Họp giao ban", Kind: "Giao ban", Place: "Phòng họp số 2", Starts: starts},

@@ -166,8 +166,9 @@ func TestSignerAndRecipientNeedNotTakePart(t *testing.T) { // [O7] [O9]
 
 func TestTextWithABlankIsNotSubmitted(t *testing.T) { // [O15]
 	f := newOfficialFixture(t, servertest.New(t))
-	f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Báo cáo trước ngày ... tháng 3"})
+	const unfinished = "Báo cáo trước ngày ... tháng 3"
+	f.secretary.runCommand(testMeetingID, correctConclusion(approvedConclusion, unfinished))
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), protocol.SubmitOfficial{Version: 1}, 422, protocol.CodeTextUnfinished)
-	f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Rà soát điện, đường, trường..."})
+	f.secretary.runCommand(testMeetingID, correctConclusion(unfinished, "Rà soát điện, đường, trường..."))
 	f.approve(minutesRef, 1)
 }

@@ -47,11 +47,18 @@ func newOfficialFixture(t *testing.T, r *servertest.Room) *officialFixture {
 	f.guest = newSignedInDevice(t, r, servertest.Guest)
 	f.delegate.runCommand(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.Absent, Reason: "Đi khám bệnh"})
 	f.chair.runCommand(testMeetingID, meeting.OpenSitting{})
-	f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Thống nhất phương án 1"})
+	f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: approvedConclusion})
 	f.chair.runCommand(testMeetingID, meeting.ApproveConclusion{Item: "open", Number: 1})
 	f.chair.runCommand(testMeetingID, meeting.Close{})
 
 	return f
+}
+
+const approvedConclusion = "Thống nhất phương án 1"
+
+// correctConclusion returns the command that replaces a text of the conclusion that the fixture has approved.
+func correctConclusion(old, words string) meeting.RecordConclusion {
+	return meeting.RecordConclusion{Item: "open", Text: words, Replaces: text.BaseOf(old), Reason: "Ghi nhầm"}
 }
 
 // withAnotherMeeting returns a fixture for a new closed meeting of only the secretary and the chair.
@@ -433,7 +440,7 @@ func TestSubmissionIsRefusedWhileEditedPassageHasNoSource(t *testing.T) { // [O5
 	f.secretary.runCommand(testMeetingID, meeting.TakeNote{Item: "open", Note: "late", Text: "Ghi thêm"})
 	edit := f.edit("Ghi thêm", "Ý kiến quan trọng")
 	f.mustEdit("Ghi thêm", edit.Text)
-	f.secretary.runCommand(testMeetingID, meeting.RemoveNote{Item: "open", Note: "late"})
+	f.secretary.runCommand(testMeetingID, meeting.RemoveNote{Item: "open", Note: "late", Replaces: text.BaseOf("Ghi thêm")})
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), protocol.SubmitOfficial{Version: 1}, 409, protocol.CodeUnreviewedEdits)
 
 	status := f.secretary.callJSON("PUT", f.textPath(), protocol.PassageChange{ID: edit.ID, Undo: true}, &protocol.OfficialText{})
@@ -469,7 +476,7 @@ func TestApprovalIsPreparedAgainAfterAConcurrentChange(t *testing.T) { // [O5]
 		servertest.Chair,
 		func() (meeting.Command, error) {
 			cmd := meeting.ApproveOfficial{OfficialRef: minutesRef, Version: 1, Hash: v.File.Hash, TextDigest: digest}
-			f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Khác"}) // no effect the second time
+			f.secretary.runCommand(testMeetingID, correctConclusion(approvedConclusion, "Khác")) // no effect the second time
 			digest = "changed"
 			return cmd, nil
 		},

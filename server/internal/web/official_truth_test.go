@@ -35,7 +35,7 @@ func TestVersionThatChangedAfterApprovalIsIssuedOnlyOnRequest(t *testing.T) { //
 	f := newOfficialFixture(t, servertest.New(t))
 	ref := meeting.OfficialRef{Type: official.Notice}
 	issue := protocol.IssueOfficial{Version: 1, Hash: f.scan(ref, 1).Scan.Hash}
-	f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Không thống nhất phương án 1"})
+	f.secretary.runCommand(testMeetingID, correctConclusion(approvedConclusion, "Không thống nhất phương án 1"))
 	f.chair.runCommand(testMeetingID, meeting.ApproveConclusion{Item: "open", Number: 2})
 	f.secretary.expectError("POST", f.path(ref, "/issue"), issue, 422, "changed_since_read")
 	f.step(f.secretary, ref, "/issue", protocol.IssueOfficial{Version: 1, Hash: issue.Hash, AcceptOutdated: true})

@@ -73,13 +73,34 @@ const (
 // submissionSteps are the steps that precede a command on a submitted document.
 var submissionSteps = []string{"p-vp EXAMPLE submission.request", "p-binh EXAMPLE submission.submit"}
 
-// submitMinutesSteps close the meeting and submit the first document as its minutes.
+// objectionSteps enter a turn for the chair, who objects to it.
+var objectionSteps = []string{"p-vp EXAMPLE note.write", "p-an EXAMPLE entry.object_to"}
+
+// pastSittingSteps prepare a vote, and record a sitting with eight members present.
+func pastSittingSteps() []string {
+	steps := []string{"p-vp EXAMPLE vote.prepare"}
+	present := []string{personBinh, "p-dung"}
+	for n := range 5 {
+		id := fmt.Sprint("p-", n)
+		const add = `p-vp {"kind":"participant.set","data":{"participant":{"person":%q,"name":"Người","member":true,"has_no_account":true}}}`
+		steps = append(steps, fmt.Sprintf(add, id))
+		present = append(present, id)
+	}
+
+	steps = append(steps, "p-vp EXAMPLE sitting.record")
+	for _, id := range present {
+		steps = append(steps, fmt.Sprintf(`p-vp {"kind":"attendance.correct","data":{"sitting":1,"person":%q,"as":"present"}}`, id))
+	}
+	return steps
+}
+
 var reopenWithGuestSteps = []string{
 	`p-vp {"kind":"participant.set","data":{"participant":{"person":"p-binh","roles":["guest"]}}}`,
 	`p-an {"kind":"meeting.close"}`,
 	`p-vp {"kind":"meeting.reopen"}`,
 }
 
+// submitMinutesSteps close the meeting and submit the first document as its minutes.
 var submitMinutesSteps = []string{`p-an {"kind":"meeting.close"}`, "p-vp SUBMIT"}
 
 // consultationSteps take a consultation from its creation to its result.
@@ -235,6 +256,16 @@ var specExampleSetupsByCommandKind = map[string]struct {
 		[]string{`p-vp {"kind":"item.set_audience","data":{"id":"i-03","audience":["p-khach"]}}`},
 	},
 	"note.take":                     {personOffice, "open", nil},
+	"note.write":                    {personOffice, "open", nil},
+	"note.place":                    {personOffice, "open", objectionSteps[:1]},
+	"entry.object_to":               {personAn, "open", objectionSteps[:1]},
+	"objection.answer":              {personOffice, "open", objectionSteps},
+	"entries.read":                  {personAn, "open", objectionSteps[:1]},
+	"sitting.record":                {personOffice, "published", nil},
+	"item.record":                   {personOffice, "open", nil},
+	"items.order":                   {personOffice, "open", nil},
+	"count.record":                  {personOffice, "published", pastSittingSteps()},
+	"consultation.answer 2":         {personOffice, "nothing", consultationSteps[:9]},
 	"attendance.correct":            {personOffice, "open", nil},
 	"speaker.correct":               {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
 	"note.edit":                     {personOffice, "open", []string{"p-vp EXAMPLE note.take"}},
@@ -464,6 +495,8 @@ func newSpecExampleRunner(t *testing.T) *specExampleRunner {
 		time.Now().AddDate(0, 0, 25).Format("2006-01-02T"),
 		"2026-11-26T",
 		time.Now().AddDate(0, 0, 3).Format("2006-01-02T"),
+		"2026-11-23T",
+		time.Now().AddDate(0, 0, -2).Format("2006-01-02T"),
 		"2026-11-24T",
 		time.Now().AddDate(0, 0, 1).Format("2006-01-02T"),
 	)

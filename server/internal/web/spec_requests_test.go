@@ -84,7 +84,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if slices.Contains(
 			[]string{
 				"ConfigureOfficial", "SubmitOfficial", "OfficialFile", "NumberOfficial", "IssueOfficial",
-				"BeginSigning", "SignedDigest", "SigningTarget",
+				"BeginSigning", "SignedDigest", "SigningTarget", "PaperApproval",
 			},
 			body,
 		) ||
@@ -152,6 +152,16 @@ func TestServerAcceptsSpecOfficialSteps(t *testing.T) { // [O5] [O6] [O7] [O8]
 	step(f.secretary, "/scan", "OfficialFile", f.secretary.upload("scan.pdf", servertest.PDF("scan", 1)).Hash)
 	step(f.secretary, "/issue", "IssueOfficial", v.Scan.Hash)
 	if v.State != official.Issued || v.Number.Serial != 7 || v.Mail || v.CommentsUntil.IsZero() {
+		t.Errorf("version %+v", v)
+	}
+}
+
+func TestServerAcceptsSpecPaperApproval(t *testing.T) { // [C62]
+	f := newOfficialFixture(t, servertest.New(t))
+	hash := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1}).File.Hash
+	body := regexp.MustCompile(`[0-9a-f]{64}`).ReplaceAllString(specExamplesWithLabel(t, "PaperApproval")[0].body, hash)
+	body = strings.Replace(body, personAn, servertest.Chair, 1)
+	if v := f.step(f.secretary, minutesRef, "/paper-approval", json.RawMessage(body)); v.OnPaper.By != servertest.Chair {
 		t.Errorf("version %+v", v)
 	}
 }
