@@ -4,10 +4,10 @@ import (
 	"strconv"
 	"time"
 
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // Endpoints that take an official document from draft to issued. See [O4] to [O8].

@@ -3,7 +3,7 @@ package engine
 import (
 	"context"
 
-	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )

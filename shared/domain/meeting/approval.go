@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // This file implements rules [C61] and [C62] of the specification: who may approve, and how a secretary enters an approval on paper.

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 var onPaper = meeting.Entered{Entry: entry.Source{Evidence: entry.Paper}}

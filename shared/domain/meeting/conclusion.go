@@ -201,7 +201,8 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 	next.Correction = next.Reason != "" || (last.Text != "" && isAfterwards && !c.Autosaved)
 
 	after, _ := content.applyConclusion(Event{By: d.actor.Person, At: d.now, Body: next})
-	if size, err := json.Marshal(after.Conclusions); err != nil || len(after.Conclusions) > MaxConclusions || len(size) > MaxConclusionsSize {
+	size, err := json.Marshal(after.Conclusions)
+	if err != nil || len(after.Conclusions) > MaxConclusions || len(size) > MaxConclusionsSize {
 		return newRefusal(TooMany, "conclusions")
 	}
 

@@ -7,10 +7,10 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // Commands that answer a consultation.

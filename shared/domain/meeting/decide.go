@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/text"
 )
 

@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"time"
 
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/text"
 )
 

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/text"
 )
 
@@ -82,7 +82,8 @@ func newPastMeeting(t *testing.T) *meetingFixture {
 }
 
 func submitMinutes(w *meetingFixture) error {
-	_, err := meeting.Decide(w.state, meeting.Actor{Person: secretary, IsServer: true, Roster: issuingRoster}, submitCommand(mainMinutes, 1), w.now)
+	server := meeting.Actor{Person: secretary, IsServer: true, Roster: issuingRoster}
+	_, err := meeting.Decide(w.state, server, submitCommand(mainMinutes, 1), w.now)
 	return err
 }
 

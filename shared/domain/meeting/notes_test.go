@@ -10,9 +10,9 @@ import (
 	"pgregory.net/rapid"
 
 	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/text"
 )
 

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // MaxChairs limits the turns of the people who preside over one sitting, as a secretary records them.
@@ -247,7 +247,8 @@ func (d *decision) correctSitting(want SittingRecorded) error {
 	for _, who := range sortedPeople(want.Chairs) {
 		contradicts := func(a action) bool { return a.refusal == PersonPresided && !a.isPossibleDuring(attended[who].Stay()) }
 		if slices.ContainsFunc(actions[who], contradicts) {
-			d.setAttendance(AttendanceCorrected{Sitting: want.Sitting, Person: who, As: attendance.Present, Spans: []attendance.Span{{}}}, "", "")
+			present := AttendanceCorrected{Sitting: want.Sitting, Person: who, As: attendance.Present, Spans: []attendance.Span{{}}}
+			d.setAttendance(present, "", "")
 		}
 	}
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // Limits on objections.

@@ -3,8 +3,8 @@ package task
 import (
 	"slices"
 
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // EnterResult states for the assignee that the task is done, whether or not they have accepted it (SPEC [Z11]). The assigner and the

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 )

@@ -13,10 +13,10 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // Limits on a task, in runes unless noted.

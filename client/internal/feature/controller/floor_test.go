@@ -91,7 +91,8 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	})
 	secretary.waitFor("the question on the projector and beside the notes", func() bool {
 		isQuestion := func(e minutes.Entry) bool { return e.Question != nil }
-		return len(secretary.Chair.Projector().Questions) == 1 && slices.ContainsFunc(secretary.Minutes.Page(m.id, m.item).Entries, isQuestion)
+		entries := secretary.Minutes.Page(m.id, m.item).Entries
+		return len(secretary.Chair.Projector().Questions) == 1 && slices.ContainsFunc(entries, isQuestion)
 	})
 	if step := secretary.Chair.ConsoleView(m.id).NextStep; step.LabelTranslationKey != "question.settle" || !step.Enabled {
 		t.Errorf("the step during the answer is %+v", step)

@@ -13,6 +13,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/text"
 )
 
 // Notes taken offline keep their original time and speaker.
@@ -71,7 +72,7 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 		t.Errorf("on the server: %+v", rows)
 	}
 
-	approveAndClose(office, delegate, m)
+	approveAndClose(r, office, delegate, m)
 	if v := delegate.Minutes.Page(m.id, m.item); v.CanRead || len(v.Entries) != 0 {
 		t.Errorf("a delegate reads %+v", v)
 	}
@@ -82,11 +83,11 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 
 // approveAndClose approves the conclusion, closes the meeting and adds a document, and checks that the delegate sees
 // each step.
-func approveAndClose(secretary, delegate *testDevice, m testMeeting) {
+func approveAndClose(r *servertest.Room, secretary, delegate *testDevice, m testMeeting) {
 	secretary.t.Helper()
 	row := func() agenda.ItemRow { return delegate.Conclusions.Conclusion(m.id, m.item).Item }
 	delegate.waitFor("the conclusion", func() bool { return row().Conclusion.Text == "Thống nhất phương án 1" })
-	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ApproveConclusion{Item: m.item, Number: 1}))
+	secretary.mustSucceed(r.Execute(m.id, servertest.Chair, meeting.ApproveConclusion{Item: m.item, Number: 1}))
 	delegate.waitFor("the approval", func() bool { return !row().Conclusion.ApprovedAt.IsZero() })
 	secretary.mustSucceed(secretary.Chair.SubmitForSitting(m.id, meeting.Close{}))
 	secretary.waitFor("the close", func() bool {
@@ -94,6 +95,11 @@ func approveAndClose(secretary, delegate *testDevice, m testMeeting) {
 	})
 	secretary.MeetingAdmin.AttachFile(m.id, m.item, samplePDF("Thông báo kết luận", 1))
 	delegate.waitFor("the paper", func() bool { return len(row().Documents) == 2 && row().Documents[1].AddedAfterClose })
-	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RecordConclusion{Item: m.item, Text: "Thống nhất phương án 2"}))
+	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RecordConclusion{
+		Item:     m.item,
+		Text:     "Thống nhất phương án 2",
+		Replaces: text.BaseOf("Thống nhất phương án 1"),
+		Reason:   "Ghi nhầm",
+	}))
 	delegate.waitFor("the correction", func() bool { return row().Conclusion.IsCorrection && row().Conclusion.Revision == 2 })
 }

@@ -305,7 +305,7 @@ func (d *sessionScenario) giveFloor(p meeting.PersonID, kind floor.Kind, minutes
 	d.expectedRecord.speeches[now] = append(d.expectedRecord.speeches[now], speech{p, kind, minutes})
 }
 
-// takeNote has the secretary take a note. The speaker is filled in automatically.
+// takeNote has the secretary write in the turn that the floor proposes.
 func (d *sessionScenario) takeNote(speaker meeting.PersonID) {
 	d.t.Helper()
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
@@ -316,9 +316,13 @@ func (d *sessionScenario) takeNote(speaker meeting.PersonID) {
 		return d.secretary.Speakers.Floor(d.meetingID).Speaker.ID == speaker &&
 			d.secretary.Minutes.Page(d.meetingID, now).Item.IsRunning
 	})
-	turn := minutes.NewTurn(meeting.Placement{})
-	turn.Text = "Đề nghị bổ sung số liệu"
-	d.secretary.Minutes.PutTurn(d.meetingID, now, turn)
+	for _, e := range slices.Backward(d.secretary.Minutes.Page(d.meetingID, now).Entries) {
+		if e.Turn != nil && e.Turn.IsProposed {
+			d.secretary.Minutes.TypeTurn(d.meetingID, now, *e.Turn, "", "Đề nghị bổ sung số liệu")
+			break
+		}
+	}
+
 	d.secretary.Minutes.SaveTexts(d.meetingID)
 	d.secretary.waitFor("the note is kept", func() bool { return d.secretary.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
 	d.expectedRecord.speakersOfNotesByItem[now] = append(d.expectedRecord.speakersOfNotesByItem[now], speaker)

@@ -10,8 +10,8 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // ApprovalForm asks who has approved something on paper, and on which day (SPEC [C62]).

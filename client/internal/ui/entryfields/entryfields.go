@@ -20,7 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/protocol"
 )
 

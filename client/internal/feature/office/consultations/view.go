@@ -9,10 +9,10 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/replica"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )

@@ -11,8 +11,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"

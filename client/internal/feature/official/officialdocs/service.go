@@ -21,11 +21,11 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/replica"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )

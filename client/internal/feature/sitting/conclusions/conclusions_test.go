@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
 )
 
 func TestConclusionPermissionsByRole(t *testing.T) {
@@ -36,9 +37,8 @@ func TestConclusionPermissionsByRole(t *testing.T) {
 		t.Errorf("before anything is written: %+v", v)
 	}
 
-	for _, text := range []string{"Một", "Hai"} {
-		m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: text})
-	}
+	m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: "Một"})
+	m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: "Hai", Replaces: text.BaseOf("Một")})
 
 	if v := seen("tuong"); !v.CanApprove ||
 		!v.CanShowOnProjector ||

@@ -10,10 +10,10 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/text"
 )
 
@@ -156,7 +156,8 @@ func (svc *Service) ParseNames(lines string) (out []Name) {
 	people := svc.device.SessionView().Roster.SortedPeople()
 	for line := range strings.Lines(strings.ReplaceAll(lines, ";", "\n")) {
 		name := parseName(line, people)
-		if name.Name != "" && !slices.ContainsFunc(out, func(other Name) bool { return isSamePerson(name.Participant, other.Participant) }) {
+		isSame := func(other Name) bool { return isSamePerson(name.Participant, other.Participant) }
+		if name.Name != "" && !slices.ContainsFunc(out, isSame) {
 			out = append(out, name)
 		}
 	}
@@ -220,7 +221,8 @@ func (svc *Service) RosterNames() (out []string) {
 // isSamePerson reports whether a typed name means a participant. One without an account is known only by name and position.
 func isSamePerson(typed, p meeting.Participant) bool {
 	isNamesake := typed.HasNoAccount && p.HasNoAccount && text.ExactForm(typed.Name) == text.ExactForm(p.Name)
-	return typed.Person == p.Person || (isNamesake && (typed.Position == "" || text.FoldedForm(typed.Position) == text.FoldedForm(p.Position)))
+	hasSamePosition := typed.Position == "" || text.FoldedForm(typed.Position) == text.FoldedForm(p.Position)
+	return typed.Person == p.Person || (isNamesake && hasSamePosition)
 }
 
 // AddAttendee adds a person to a meeting as a guest, unless they take part, and records them as present at the latest sitting. It

@@ -12,11 +12,11 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // DraftStore keeps text on the device, for the signed-in user. An empty text deletes a draft.
@@ -339,7 +339,8 @@ func (c meetingContext) turns(item meeting.ItemID, unsent *unsentTexts) (out []T
 		}
 	}
 	for _, speech := range c.State.ProposedSpeeches(item) {
-		out = append(out, Turn{ID: proposalID(speech), Placement: meeting.Placement{Speaker: speech.Person, At: speech.From}, IsProposed: true})
+		p := meeting.Placement{Speaker: speech.Person, At: speech.From}
+		out = append(out, Turn{ID: proposalID(speech), Placement: p, IsProposed: true})
 	}
 
 	for _, t := range unsent.Texts {

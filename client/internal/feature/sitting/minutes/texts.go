@@ -136,7 +136,14 @@ func (svc *Service) send(meetingID string, u *unsentTexts) {
 
 func (t *unsentText) command(entered meeting.Entered) meeting.Command {
 	if t.Note == "" {
-		return meeting.RecordConclusion{Entered: entered, Item: t.Item, Text: t.Text, Replaces: t.Replaces, Reason: t.Reason, Autosaved: true}
+		return meeting.RecordConclusion{
+			Entered:   entered,
+			Item:      t.Item,
+			Text:      t.Text,
+			Replaces:  t.Replaces,
+			Reason:    t.Reason,
+			Autosaved: true,
+		}
 	}
 	return meeting.WriteNote{Entered: entered, Item: t.Item, Note: t.Note, Placement: t.Placement, Text: t.Text, Replaces: t.Replaces}
 }
@@ -230,5 +237,6 @@ func (svc *Service) MarkReviewed(meetingID string, item meeting.ItemID, note sec
 	}
 
 	n, _ := s.Secretariat[item].Note(note)
-	return svc.device.Submit(meetingID, meeting.WriteNote{Item: item, Note: note, Text: n.Text, Replaces: text.BaseOf(n.Text), Reviewed: true})
+	c := meeting.WriteNote{Item: item, Note: note, Text: n.Text, Replaces: text.BaseOf(n.Text), Reviewed: true}
+	return svc.device.Submit(meetingID, c)
 }

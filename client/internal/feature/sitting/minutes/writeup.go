@@ -10,9 +10,9 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // PastMeeting is a meeting that was held without the program.

@@ -63,8 +63,8 @@ func (c meetingContext) voteOfCount(count Count) (meeting.Voting, error) {
 	return meeting.Voting{Plan: plan, State: meeting.Prepared}, nil
 }
 
-// RecordCount sends the figures of a count whose form was view. reason and consentOf are for a correction.
-func (svc *Service) RecordCount(count Count, view ManualTallyView, tally poll.ManualTally, reason string, consentOf meeting.PersonID) error {
+// RecordCount sends the figures of a count whose form was view. A correction has a reason, and the chair who has agreed.
+func (svc *Service) RecordCount(count Count, view ManualTallyView, tally poll.ManualTally, reason string, chair meeting.PersonID) error {
 	c := meeting.RecordCount{
 		Entered:    count.Entered,
 		Item:       count.Item,
@@ -72,7 +72,7 @@ func (svc *Service) RecordCount(count Count, view ManualTallyView, tally poll.Ma
 		Tally:      tally,
 		PlanDigest: view.PlanDigest,
 		Reason:     reason,
-		ConsentOf:  consentOf,
+		ConsentOf:  chair,
 	}
 	c.Vote = count.Vote
 	if count.Vote != "" {

@@ -16,10 +16,10 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )

@@ -9,8 +9,8 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/protocol"
 )
 

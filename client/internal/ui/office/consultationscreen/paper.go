@@ -12,9 +12,9 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // openPaperApproval enters that a leader has approved the submitted draft on paper, which sends it.

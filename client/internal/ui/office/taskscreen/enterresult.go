@@ -7,7 +7,7 @@ import (
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/domain/task"
 )
 

@@ -5,8 +5,8 @@ package officialscreen
 import (
 	"phonghop/client/internal/ui/entryfields"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // openPaperApprovalForm enters that a chair has approved the printed file. The form for the number follows, because the paper needs one.

@@ -7,9 +7,9 @@ import (
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/protocol"
 )
 

@@ -135,13 +135,17 @@ func markPresent(env shell.Env, meetingID string, sitting int, people []meeting.
 	env.Shell.ShowForm(shell.FormDialog{
 		Title:       i18n.T("proceedings.correct_attendance"),
 		SubmitLabel: i18n.T("common.save"),
-		Objects:     []fyne.CanvasObject{widget.NewText(i18n.T("proceedings.result_rests_on_it"), widget.StyleBody), reason, consent.object()},
+		Objects:     []fyne.CanvasObject{correctionHelp(), reason, consent.object()},
 		Submit: func() bool {
 			return submitField(env, reason, func(text string) error {
 				return env.Minutes.MarkPresent(meetingID, sitting, minutes.Correction{Reason: text, ConsentOf: consent.chair()}, people...)
 			})
 		},
 	})
+}
+
+func correctionHelp() fyne.CanvasObject {
+	return widget.NewText(i18n.T("proceedings.result_rests_on_it"), widget.StyleBody)
 }
 
 func (v *attendancePage) openForm(rowID string) {
@@ -222,13 +226,14 @@ func openAttendanceForm(env shell.Env, meetingID string, x meeting.SittingRecord
 			f.form.Refresh()
 		}
 	})
-	f.times = widget.Column(8, f.spanRows, widget.NewText(i18n.T("proceedings.span_help"), widget.StyleSecondary), widget.NewWrappingRow(0, more))
+	help := widget.NewText(i18n.T("proceedings.span_help"), widget.StyleSecondary)
+	f.times = widget.Column(8, f.spanRows, help, widget.NewWrappingRow(0, more))
 
 	f.excuse = f.form.AddInput(i18n.T("proceedings.excuse"), "", a.Excuse, false, meeting.MaxRSVPReasonLen)
 	f.excuse.Field.SetHelp(i18n.T("proceedings.excuse_help"))
 	f.reason = f.form.AddInput(i18n.T("proceedings.correction_reason"), "", "", false, secretariat.MaxCorrectionReason)
 	f.consent = newConsentField(env, meetingID)
-	f.correction = widget.Column(8, widget.NewText(i18n.T("proceedings.result_rests_on_it"), widget.StyleBody), f.reason.Field, f.consent.object())
+	f.correction = widget.Column(8, correctionHelp(), f.reason.Field, f.consent.object())
 	f.correction.Hide()
 
 	options := entryfields.Options{Evidence: env.Minutes.Entered(meetingID).Entry.Evidence, OnChanged: func() { f.form.Refresh() }}
@@ -236,7 +241,8 @@ func openAttendanceForm(env shell.Env, meetingID string, x meeting.SittingRecord
 	about := widget.NewText(i18n.Join("\n", sittingLabel(x), entryfields.Describe(a.Entry, a.EnteredBy)), widget.StyleSecondary)
 	objects := []fyne.CanvasObject{about, f.presence, f.times, f.excuse.Field, f.evidence.Object(), f.correction}
 	if a.IsRemovable {
-		objects = append(objects, widget.NewWrappingRow(0, widget.NewButton(i18n.T("proceedings.remove_person"), widget.ButtonPlain, f.remove)))
+		remove := widget.NewButton(i18n.T("proceedings.remove_person"), widget.ButtonPlain, f.remove)
+		objects = append(objects, widget.NewWrappingRow(0, remove))
 	}
 
 	f.showFields()

@@ -174,7 +174,8 @@ func (v *tab) buildTurn(p *blockParts, m turnModel) {
 		header.Add(widget.NewIconButton(icons.UserCheck, i18n.T("proceedings.mark_present"), mark).AsInlineChip(widget.ChipWaiting))
 	}
 
-	menu := widget.NewTextButton(cmp.Or(m.time, "⋯"), widget.StyleSecondary.Colored(theme.AccentColor), func() { v.showMenu(v.turnMenu(m.id)) })
+	menu := widget.NewTextButton(cmp.Or(m.time, "⋯"), widget.StyleSecondary.Colored(theme.AccentColor), nil)
+	menu.OnPress = func() { v.showMenu(v.turnMenu(m.id)) }
 	menu.SetEnabled(m.canWrite)
 
 	p.header = header
@@ -308,7 +309,8 @@ func (v *tab) buildConclusion(p *blockParts, m conclusionHeaderModel) {
 	case m.isApproved:
 		header.Add(widget.NewIconButton(icons.Check, i18n.T("conclusion.approved"), details).AsInlineChip(widget.ChipPositive))
 		if m.canWrite {
-			header.Add(widget.NewTextButton(i18n.T("proceedings.correct"), widget.StyleBody.Colored(theme.AccentColor), v.correctConclusion))
+			link := widget.StyleBody.Colored(theme.AccentColor)
+			header.Add(widget.NewTextButton(i18n.T("proceedings.correct"), link, v.correctConclusion))
 		}
 	case m.hasText:
 		header.Add(widget.NewIconButton(icons.Pencil, i18n.T("conclusion.open"), details).AsInlineChip(widget.ChipNeutral))

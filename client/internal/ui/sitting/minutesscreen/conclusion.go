@@ -173,6 +173,9 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 			conclusion.ApprovedBy,
 			display.FormatDateTime(conclusion.ApprovedAt),
 		))
+		if conclusion.ApprovalEnteredBy != "" {
+			about = i18n.T("conclusion.approved_on_paper", conclusion.ApprovedBy, conclusion.ApprovalEnteredBy)
+		}
 	} else if isCurrent {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipNeutral))
 	}

@@ -161,13 +161,13 @@ func TestReviewLeadsToEachRemedy(t *testing.T) {
 		apptest.ExpectEqual(r, "whether it can be submitted", w.Button(i18n.T("issuing.submit_anyway")).Enabled(), false)
 		w.CheckCurrentLayout("review")
 
-		w.Tap(i18n.T("review.present_throughout"))
+		w.Tap(i18n.T("record_review.present_throughout"))
 		apptest.ExpectEqual(r, "an absent speaker", slices.Contains(kinds(), meeting.AbsentSpeaker), false)
 		w.Tap(i18n.T("issuing.submit_anyway"))
 		apptest.ExpectEqual(r, "whether it was submitted", isSubmitted, true)
 
 		w.Go(route.Review{Meeting: apptest.MeetingID, Ref: minutesRef})
-		w.Tap(i18n.T("review.show"))
+		w.Tap(i18n.T("record_review.show"))
 		clickName(w, viceName)
 		expectTurns(r, apptest.ReportItem, viceName+": Cần làm rõ.")
 	})
@@ -179,7 +179,7 @@ func TestEveryProblemHasASentence(t *testing.T) {
 		meeting.LateByTap, meeting.ItemNotConsidered, meeting.ItemUnfinished, meeting.NoConclusion, meeting.OnlyConclusion,
 		meeting.NoSpeaker, meeting.SpeechWithoutWords, meeting.VoteNotCounted, meeting.RollDiffers,
 	} {
-		if key := "review." + string(kind); i18n.T(key) == key {
+		if key := "record_review.problem." + string(kind); i18n.T(key) == key {
 			t.Errorf("%s has no translation", key)
 		}
 	}

@@ -30,7 +30,7 @@ func (v *tab) itemMenu() (out []widget.MenuItem) {
 		add(icons.Clock, "proceedings.times", v.chooseSitting)
 	}
 	if v.page.CanWrite && len(v.page.Sittings) > 0 {
-		add(icons.ListChecks, "review.title", v.openReview)
+		add(icons.ListChecks, "record_review.title", v.openReview)
 	}
 
 	add(icons.UserCheck, "attendance.title", v.openAttendance)
@@ -86,7 +86,8 @@ func (v *tab) itemActions() (out []widget.MenuItem) {
 func recordItem(env shell.Env, meetingID string, item meeting.ItemID, state meeting.ItemState) {
 	submit := func(reason string) error {
 		env.Minutes.SaveTexts(meetingID)
-		return env.Device.Submit(meetingID, meeting.RecordItem{Entered: env.Minutes.Entered(meetingID), Item: item, State: state, Reason: reason})
+		c := meeting.RecordItem{Entered: env.Minutes.Entered(meetingID), Item: item, State: state, Reason: reason}
+		return env.Device.Submit(meetingID, c)
 	}
 
 	switch state {

@@ -16,9 +16,9 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/shell"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 var _ = shell.Handle(func(env shell.Env, _ route.PastMeeting) { openPastMeetingForm(env) })

@@ -41,7 +41,7 @@ type reviewModel struct {
 	warnings []string
 }
 
-func (v *reviewPage) Title() string { return i18n.T("review.title") }
+func (v *reviewPage) Title() string { return i18n.T("record_review.title") }
 
 func (v *reviewPage) Model() any {
 	v.model = reviewModel{isLoaded: v.Minutes.State(v.route.Meeting).Exists(), problems: v.Minutes.Review(v.route.Meeting, v.route.Ref)}
@@ -64,11 +64,12 @@ func (v *reviewPage) Draw() fyne.CanvasObject {
 		others = append(others, widget.NewPanel(widget.NewText(text, widget.StyleBody)))
 	}
 
-	objects := slices.Concat(withHeading("review.must", blocking), withHeading("review.check", others))
+	objects := slices.Concat(withHeading("record_review.must", blocking), withHeading("record_review.check", others))
 	if !v.model.isLoaded {
 		objects = append(objects, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 	} else if len(objects) == 0 {
-		objects = append(objects, widget.EmptyState(icons.CircleCheck, i18n.T("review.nothing"), i18n.T("review.nothing_help"), nil))
+		help := i18n.T("record_review.nothing_help")
+		objects = append(objects, widget.EmptyState(icons.CircleCheck, i18n.T("record_review.nothing"), help, nil))
 	}
 
 	var footer fyne.CanvasObject
@@ -129,7 +130,7 @@ func (v *reviewPage) buildProblem(group []minutes.Problem) *widget.Panel {
 		place = append(place, i18n.T("agenda.item", p.ItemNumber))
 	}
 
-	title := i18n.Join(": ", i18n.JoinWithDots(place...), i18n.T("review."+string(p.Kind)))
+	title := i18n.Join(": ", i18n.JoinWithDots(place...), i18n.T("record_review.problem."+string(p.Kind)))
 	column := widget.Column(6, widget.NewText(title, widget.StyleBody))
 
 	quotation := p.Text
@@ -165,21 +166,21 @@ func (v *reviewPage) remedies(group []minutes.Problem) (out []fyne.CanvasObject)
 
 	switch p.Kind {
 	case meeting.OpenObjection:
-		add("review.answer", func() {
-			askForLine(v.Env, "review.answer", "review.answer_label", "", func(text string) error {
+		add("record_review.answer", func() {
+			askForLine(v.Env, "record_review.answer", "record_review.answer_label", "", func(text string) error {
 				return v.Device.Submit(meetingID, meeting.AnswerObjection{ID: p.Subject, Item: p.Item, Text: text})
 			})
 		})
 		if p.Fact.Fact == secretariat.FactAttendance {
 			add("attendance.title", func() { v.Shell.Go(route.RecordedAttendance{Meeting: meetingID}) })
 		} else if v.route.Ref.Type != official.OpinionSummary {
-			show("review.show", p.Fact.Subject)
+			show("record_review.show", p.Fact.Subject)
 		}
 	case meeting.AbsentSpeaker, meeting.NoAttendance, meeting.LateByTap:
-		add("review.present_throughout", func() { markPresent(v.Env, meetingID, p.Sitting, people) })
+		add("record_review.present_throughout", func() { markPresent(v.Env, meetingID, p.Sitting, people) })
 		add("attendance.title", func() { v.Shell.Go(route.RecordedAttendance{Meeting: meetingID, Sitting: p.Sitting}) })
 		if p.Kind == meeting.AbsentSpeaker {
-			show("review.show", "")
+			show("record_review.show", "")
 		}
 	case meeting.NoTimes, meeting.LongSitting:
 		add("proceedings.times", func() { openSittingForm(v.Env, meetingID, p.Sitting, false) })
@@ -188,15 +189,15 @@ func (v *reviewPage) remedies(group []minutes.Problem) (out []fyne.CanvasObject)
 		record("chair.postpone", meeting.Postponed)
 	case meeting.OnlyConclusion:
 		record("proceedings.item_done", meeting.Done)
-		show("review.show", conclusionBlock)
+		show("record_review.show", conclusionBlock)
 	case meeting.NoConclusion:
 		show("conclusion.write", conclusionBlock)
 	case meeting.VoteNotCounted, meeting.RollDiffers:
-		show("review.show", voteBlock(meeting.VoteID(p.Subject)))
+		show("record_review.show", voteBlock(meeting.VoteID(p.Subject)))
 	case meeting.TextConflict:
-		show("review.show", cmp.Or(p.Subject, conclusionBlock))
+		show("record_review.show", cmp.Or(p.Subject, conclusionBlock))
 	case meeting.NoSpeaker, meeting.SpeechWithoutWords:
-		show("review.show", p.Subject)
+		show("record_review.show", p.Subject)
 	}
 
 	return out

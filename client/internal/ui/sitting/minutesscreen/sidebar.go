@@ -143,7 +143,8 @@ func (v *tab) buildSpeakerList(m speakerListModel) fyne.CanvasObject {
 	}
 
 	if m.canWrite {
-		list.Add(quietRow(i18n.T("proceedings.other_person"), func() { askForPerson(v.Env, v.meetingID, v.search.Text(), v.chooseSpeaker) }))
+		add := func() { askForPerson(v.Env, v.meetingID, v.search.Text(), v.chooseSpeaker) }
+		list.Add(quietRow(i18n.T("proceedings.other_person"), add))
 	}
 	return list
 }

@@ -215,7 +215,8 @@ func openSittingForm(env shell.Env, meetingID string, number int, isEnding bool)
 		objects = append(objects, closes.Object(i18n.T("proceedings.after_end")))
 	}
 
-	evidence := entryfields.New(env, entryfields.Options{Evidence: env.Minutes.Entered(meetingID).Entry.Evidence, OnChanged: func() { f.Refresh() }})
+	options := entryfields.Options{Evidence: env.Minutes.Entered(meetingID).Entry.Evidence, OnChanged: func() { f.Refresh() }}
+	evidence := entryfields.New(env, options)
 	f.Save = func() error {
 		want, isValid := day.read(env.Minutes.Now(meetingID), needsEnd)
 		source, hasSource := evidence.Source()

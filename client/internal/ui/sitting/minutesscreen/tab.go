@@ -354,7 +354,7 @@ func (v *tab) buildFooter(m footerModel) fyne.CanvasObject {
 		buttons.Add(widget.NewButton(i18n.T("proceedings.times"), widget.ButtonPlain, v.chooseSitting))
 	}
 	if m.canWrite && m.isWide && m.isClosed {
-		buttons.Add(widget.NewButton(i18n.T("review.title"), widget.ButtonPlain, v.openReview))
+		buttons.Add(widget.NewButton(i18n.T("record_review.title"), widget.ButtonPlain, v.openReview))
 	}
 
 	style := widget.StyleSecondary
@@ -389,7 +389,8 @@ func (v *tab) NextStep() pane.Step {
 
 	item, ok := p.NextItem()
 	if !ok {
-		return pane.Step{Label: i18n.T("proceedings.step_close"), Run: func() { openSittingForm(v.Env, v.meetingID, len(p.Sittings), true) }}
+		end := func() { openSittingForm(v.Env, v.meetingID, len(p.Sittings), true) }
+		return pane.Step{Label: i18n.T("proceedings.step_close"), Run: end}
 	}
 
 	return pane.Step{Label: i18n.T("agenda.item", item.Number), Run: func() {

@@ -111,7 +111,8 @@ func (c *ChairPanel) OpenTallyForm(vote agenda.VoteRef) {
 
 	submit := func(tally poll.ManualTally, reason string) error {
 		if view.IsCorrection {
-			return c.commands.Submit(vote.Meeting, meeting.CorrectManualTally{Item: vote.Item, Vote: vote.Vote, Tally: tally, Reason: reason})
+			correction := meeting.CorrectManualTally{Item: vote.Item, Vote: vote.Vote, Tally: tally, Reason: reason}
+			return c.commands.Submit(vote.Meeting, correction)
 		}
 		return c.commands.Submit(vote.Meeting, meeting.EnterManualTally{
 			Item:       vote.Item,

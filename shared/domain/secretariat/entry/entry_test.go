@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/domain/entry"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 func TestNormalize(t *testing.T) {
