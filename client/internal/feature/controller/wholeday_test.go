@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"testing"
 	"time"
 
@@ -13,7 +14,6 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/chair"
-	"phonghop/client/internal/feature/sitting/minutes"
 	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/attendance"
