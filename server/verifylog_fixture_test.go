@@ -23,11 +23,11 @@ import (
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/secretballot"
 )

@@ -14,13 +14,13 @@ import (
 
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/attendance"
-	"phonghop/shared/domain/entry"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 	"phonghop/test/prereq"
@@ -388,9 +388,6 @@ func (m *month) writeUpHamletMeeting() {
 		VoteDated: meeting.VoteDated{Vote: "vote", Sitting: 1, At: place.Add(time.Second), IsTimeUnknown: true},
 		Tally:     poll.ManualTally{Counts: hamletCounts, Cast: len(voters), Chairman: -1},
 	})
-
-	m.kill() // the start looks for participants who have left the roster
-	m.start()
 }
 
 func (m *month) holdPoll() {
@@ -522,11 +519,13 @@ func (m *month) checkStatistics() {
 	}
 }
 
-// checkPeopleWithoutAccount checks that they are still in their meeting after the restart, that the audit log names them, and
+// checkPeopleWithoutAccount checks that they are still in their meeting after a restart, that the audit log names them, and
 // that the meeting can be exported.
 func (m *month) checkPeopleWithoutAccount() {
 	var log protocol.AuditLog
 	m.call(secretary, http.MethodGet, "/v1/audit", nil, &log)
+	m.kill() // a start looks for participants who have left the roster
+	m.start()
 	people := m.state(secretary, hamletID).People
 
 	for _, p := range hamletAttendees[1:] {

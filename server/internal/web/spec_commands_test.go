@@ -312,7 +312,12 @@ func specExamplesWithLabel(t *testing.T, format string) (out []specExample) {
 }
 
 // commandsWithEventsHiddenFromSender are commands whose events the sender cannot read.
-var commandsWithEventsHiddenFromSender = map[string]bool{"submission.submit": true, "submission.withdraw": true}
+var commandsWithEventsHiddenFromSender = map[string]bool{
+	"submission.submit":   true,
+	"submission.withdraw": true,
+	"entry.object_to":     true,
+	"entries.read":        true,
+}
 
 // commandExamples returns the example commands in SPEC.md, including commands that are nested in example messages and
 // requests.
