@@ -364,7 +364,8 @@ func (m *month) writeUpHamletMeeting() {
 
 	place := day.Started // only orders the entries
 	for _, item := range hamletItems {
-		m.send(secretary, hamletID, meeting.AddItem{ID: item.id, Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: item.title}})
+		details := meeting.ItemDetails{Title: item.title}
+		m.send(secretary, hamletID, meeting.AddItem{ID: item.id, Type: meeting.ItemDiscuss, Details: details})
 		for n := range item.turns {
 			place = place.Add(time.Second)
 			note := noteOf(item, n)
