@@ -79,7 +79,7 @@ func TestSecretaryAlwaysHasOneNextStep(t *testing.T) {
 		w.Restart()
 		w.Go(meetingPage)
 		r.Do(apptest.Secretary, meeting.Publish{})
-		takeStep("attendance.title", agendascreen.TabProceedings)
+		takeStep("desk.step_record", agendascreen.TabProceedings)
 		r.Do(apptest.Chair, meeting.OpenSitting{})
 		takeStep("desk.step_record", agendascreen.TabProceedings)
 	})

@@ -77,7 +77,8 @@ func openSitting(r *apptest.Room) {
 // conclusion that is not approved.
 func holdSitting(r *apptest.Room) {
 	openSitting(r)
-	r.Do(apptest.Secretary, meeting.TakeNote{Item: apptest.BudgetItem, Note: "note", Text: spokenNote})
+	byReporter := meeting.Placement{Speaker: apptest.Reporter}
+	r.Do(apptest.Secretary, meeting.WriteNote{Item: apptest.BudgetItem, Note: "note", Placement: byReporter, Text: spokenNote})
 	r.Do(apptest.Chair,
 		meeting.RecordConclusion{Item: apptest.ReportItem, Text: "Thống nhất báo cáo."},
 		meeting.ApproveConclusion{Item: apptest.ReportItem, Number: 1},

@@ -291,10 +291,10 @@ func TestSubmittingAsksAboutAConclusionTypedBeforeARestart(t *testing.T) {
 		w := r.Open(apptest.Secretary, onDesk)
 		typeUnsavedConclusion(w)
 		w.Go(minutesRoute)
-		w.ExpectText(i18n.T("conclusion.unsaved", "2"), i18n.T("issuing.unsaved_help", "2"))
+		w.ExpectText(i18n.T("proceedings.unsaved_in", "2"), i18n.T("issuing.unsaved_help", "2"))
 
 		press(w, "issuing.submit")
-		w.ExpectText(i18n.T("issuing.check_first"))
+		w.ExpectText(i18n.T("record_review.check"), i18n.T("issuing.unsaved_help", "2"))
 		expectState(r, "")
 	})
 }

@@ -13,6 +13,7 @@ import (
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 func TestSecretaryIsWarnedOfAChangeAfterApproval(t *testing.T) {
@@ -20,7 +21,12 @@ func TestSecretaryIsWarnedOfAChangeAfterApproval(t *testing.T) {
 		warning := i18n.Refusal("official_changed_since_approval")
 		w := openMinutes(r, apptest.Secretary, submitted, approved, numbered, scanned)
 		press(w, "issuing.issue")
-		r.Do(apptest.Secretary, meeting.RemoveNote{Item: apptest.BudgetItem, Note: "note"})
+		r.Do(apptest.Chair, meeting.RecordConclusion{
+			Item:     apptest.ReportItem,
+			Text:     "Chưa thống nhất báo cáo.",
+			Replaces: text.BaseOf("Thống nhất báo cáo."),
+			Reason:   "Ghi nhầm",
+		})
 		press(w, "issuing.issue_and_mail")
 		expectState(r, official.Approved)
 		w.ExpectText(warning)
