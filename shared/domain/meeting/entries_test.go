@@ -367,3 +367,12 @@ func TestPersonWithoutAnAccountCanBeNamedAfterwards(t *testing.T) { // [C57]
 	wantRefusal(t, w, secretary, meeting.SetParticipant{Participant: villager.WithRole(meeting.Chair)}, meeting.BadState)
 	wantRefusal(t, w, member, meeting.SetParticipant{Participant: meeting.Participant{Person: "named-2", Name: "A"}}, meeting.NotAllowed)
 }
+
+func TestSittingWithACountCannotBeUndone(t *testing.T) { // [C55]
+	w := newDraftMeeting(t)
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.now = minute(10)
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 1, 0))
+	wantRefusal(t, w, chair, meeting.EndSitting{Undo: true}, meeting.BadState)
+}

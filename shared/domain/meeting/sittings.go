@@ -360,7 +360,7 @@ func (s State) canUndoSittingOpening(at time.Time) bool {
 		return false
 	}
 	begun := func(id ItemID) bool { return s.Items[id].State == Done || s.Items[id].State == Suspended }
-	wasHeld := func(v Voting) bool { return !v.Plan.InAdvance && s.Sittings[n-1].includes(v.Opened) }
+	wasHeld := func(v Voting) bool { return s.SittingOfVote(v) == n }
 	return !s.hasVote(wasHeld) && (n > 1 || !slices.ContainsFunc(s.Agenda, begun))
 }
 
