@@ -193,7 +193,7 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 	if next.Text, ok = text.CleanParagraphs(merged, 0, 2*MaxConclusion); !ok {
 		return newRefusal(TooMany, "conclusions")
 	}
-	if next.Reason, err = d.reasonOfRevision(last, c.Reason); err != nil {
+	if next.Reason, err = d.reasonOfRevision(c.Item, last, c.Reason); err != nil {
 		return err
 	}
 
@@ -211,14 +211,14 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 }
 
 // reasonOfRevision returns the reason of the revision that follows last. A correction keeps its reason until it is approved.
-func (d *decision) reasonOfRevision(last Conclusion, stated string) (string, error) {
+func (d *decision) reasonOfRevision(item ItemID, last Conclusion, stated string) (string, error) {
 	reason, err := cleanLine("reason", stated, 0, secretariat.MaxCorrectionReason)
 	switch {
 	case err != nil:
 		return "", err
 	case last.ApprovedAt.IsZero():
 		return last.Reason, nil
-	case reason == "" && d.actor.Person != d.state.Presiding:
+	case reason == "" && !d.state.MayApprove(d.actor.Person, item):
 		return "", newRefusal(NeedsReason, "reason")
 	}
 

@@ -265,14 +265,12 @@ func (d *decision) recordEntries() {
 }
 
 // requireConsent checks that a secretary names the chair who has agreed to a correction, and enters that consent for the chair.
-// A sender who presides needs nobody's consent.
+// That chair must have the power to approve. A sender who has it needs nobody's consent.
 func (d *decision) requireConsent(chair PersonID, item ItemID, subject string) error {
-	me := d.actor.Person
-	p, _ := d.state.Person(chair)
 	switch {
-	case me == d.state.Presiding:
+	case d.state.MayApprove(d.actor.Person, item):
 		return nil
-	case chair == me || !p.HasRole(Chair):
+	case !d.state.MayApprove(chair, item):
 		return newRefusal(NeedsConsent, "consent_of")
 	}
 

@@ -376,3 +376,25 @@ func TestSittingWithACountCannotBeUndone(t *testing.T) { // [C55]
 	w.mustDo(t, secretary, countOf(liveResultsVoteID, 1, 0))
 	wantRefusal(t, w, chair, meeting.EndSitting{Undo: true}, meeting.BadState)
 }
+
+func TestSecondChairCorrectsNothingWithoutConsent(t *testing.T) { // [C33] [C37] [C61]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+	w.mustDo(t, chair, meeting.RecordConclusion{Item: "alpha", Text: "Một"})
+	w.mustDo(t, chair, meeting.ApproveConclusion{Item: "alpha", Number: 1})
+
+	w.mustDo(t, secretary, meeting.Reopen{})
+	for _, who := range []meeting.PersonID{secretary, secondSecretary} {
+		w.mustDo(t, secretary, meeting.SetParticipant{Participant: w.state.People[who].WithRole(meeting.Chair)})
+	}
+	w.mustDo(t, secretary, recordedSitting(1, 0, 180, secretary))
+	wantRefusal(t, w, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Hai", Replaces: text.BaseOf("Một")}, meeting.NeedsReason)
+
+	recount := countOf(liveResultsVoteID, 2, 1)
+	recount.Reason = "Đếm lại"
+	wantRefusal(t, w, secretary, recount, meeting.NeedsConsent)
+	recount.ConsentOf = secondSecretary
+	wantRefusal(t, w, secretary, recount, meeting.NeedsConsent)
+	recount.ConsentOf = chair
+	w.mustDo(t, secretary, recount)
+}
