@@ -398,3 +398,19 @@ func TestSecondChairCorrectsNothingWithoutConsent(t *testing.T) { // [C33] [C37]
 	recount.ConsentOf = chair
 	w.mustDo(t, secretary, recount)
 }
+
+func TestReopeningGivesNoPowerOverResults(t *testing.T) { // [C58]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+	w.mustDo(t, secretary, meeting.Reopen{})
+	w.mustDo(t, secretary, meeting.AllowActing{Person: secretary, On: true})
+
+	correct := meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: countOf("", 2, 1).Tally, Reason: "Đếm lại"}
+	annul := meeting.AnnulVote{Item: "alpha", Vote: liveResultsVoteID, Reason: "Nhầm"}
+	wantRefusal(t, w, secretary, correct, meeting.NeedsConsent)
+	wantRefusal(t, w, secretary, annul, meeting.NeedsConsent)
+
+	w.mustDo(t, chair, meeting.AllowActing{Person: secretary, On: true})
+	w.mustDo(t, secretary, correct)
+	w.mustDo(t, chair, annul)
+}

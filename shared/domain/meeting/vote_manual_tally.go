@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"slices"
 
 	"phonghop/shared/domain/attendance"
@@ -149,7 +150,18 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 	if err != nil {
 		return err
 	}
-	return d.correctResult(c.Item, v, v.Roll, c.Tally, c.Reason)
+	return cmp.Or(d.correctResult(c.Item, v, v.Roll, c.Tally, c.Reason), d.checkMayChangeResult(c.Item, v))
+}
+
+// checkMayChangeResult refuses a secretary who has taken the chair's commands for herself, unless the sitting that heard the result is
+// still in progress. It must follow requireChair.
+func (d *decision) checkMayChangeResult(item ItemID, v Voting) error {
+	s := d.state
+	isInSameSitting := s.isSittingInProgress() && (v.Plan.InAdvance || s.SittingOfVote(v) == len(s.Sittings))
+	if isInSameSitting || d.onBehalfOf != "" || s.MayApprove(d.actor.Person, item) {
+		return nil
+	}
+	return newRefusal(NeedsConsent, "vote")
 }
 
 // correctResult replaces the result of an announced manual tally by that of other counts, or of another roll.

@@ -183,5 +183,5 @@ func (d *decision) annulVote(c AnnulVote) error {
 	}
 
 	d.emit(c.Item, VoteAnnulled{c.Vote, reason})
-	return nil
+	return d.checkMayChangeResult(c.Item, v)
 }
