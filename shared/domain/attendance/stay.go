@@ -33,6 +33,29 @@ func (s Stay) Covers(from, to time.Time) bool {
 // Overlaps reports whether the person attended at any time from "from" to "to", both inclusive.
 func (s Stay) Overlaps(from, to time.Time) bool { return s.Covers(to, from) }
 
+// With returns the stay with one more span, joined with those that it touches.
+func (s Stay) With(added Span) Stay {
+	var before, after []Span
+	for _, x := range s.Spans {
+		switch {
+		case !x.To.IsZero() && x.To.Before(added.From):
+			before = append(before, x)
+		case !added.To.IsZero() && added.To.Before(x.From):
+			after = append(after, x)
+		default:
+			if x.From.Before(added.From) {
+				added.From = x.From
+			}
+			if x.To.IsZero() || (!added.To.IsZero() && x.To.After(added.To)) {
+				added.To = x.To
+			}
+		}
+	}
+
+	s.Spans = slices.Concat(before, []Span{added}, after)
+	return s
+}
+
 // Entries returns the register entries that describe the stay.
 func (s Stay) Entries(by roster.PersonID) (out []PresenceChange) {
 	if len(s.Spans) == 0 {

@@ -414,3 +414,26 @@ func TestReopeningGivesNoPowerOverResults(t *testing.T) { // [C58]
 	w.mustDo(t, secretary, correct)
 	w.mustDo(t, chair, annul)
 }
+
+func TestRecordedChairKeepsTheirOtherAttendance(t *testing.T) { // [C53]
+	w := newPastMeeting(t)
+	spans := []attendance.Span{{From: minute(30), To: minute(60)}, {From: minute(122)}}
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: viceChair, As: attendance.Present, Spans: spans})
+
+	held := recordedSitting(1, 0, 180, chair)
+	held.Chairs = append(held.Chairs, viceChair)
+	held.Handovers = []time.Time{minute(120)}
+	w.mustDo(t, secretary, held)
+
+	spans[1].From = minute(120)
+	if got := w.state.AttendanceAt(1)[viceChair].Stay().Spans; !slices.Equal(got, spans) {
+		t.Errorf("got %v, want %v", got, spans)
+	}
+}
+
+func TestRecordedChairDoesNotChangeTheBasisOfAResult(t *testing.T) { // [C37] [C53]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: member, As: attendance.Absent})
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 2, 0))
+	wantRefusal(t, w, secretary, recordedSitting(1, 0, 180, member), meeting.NotPresent)
+}

@@ -245,12 +245,41 @@ func (d *decision) correctSitting(want SittingRecorded) error {
 	attended := after.AttendanceAt(want.Sitting)
 	actions := after.actionsIn(want.Sitting)
 	for _, who := range sortedPeople(want.Chairs) {
-		contradicts := func(a action) bool { return a.refusal == PersonPresided && !a.isPossibleDuring(attended[who].Stay()) }
-		if slices.ContainsFunc(actions[who], contradicts) {
-			present := AttendanceCorrected{Sitting: want.Sitting, Person: who, As: attendance.Present, Spans: []attendance.Span{{}}}
-			d.setAttendance(present, "", "")
+		stay, isChanged := x.stayOfChair(attended[who].Stay(), actions[who])
+		if !isChanged {
+			continue
 		}
+		if after.changesResultBasis(want.Sitting, who, stay) { // that takes CorrectAttendance, with a reason and consent
+			return newRefusal(NotPresent, "chairs")
+		}
+		d.setAttendance(AttendanceCorrected{Sitting: want.Sitting, Person: who, As: stay.As, Spans: stay.Spans}, "", "")
 	}
 
 	return nil
+}
+
+// stayOfChair extends a person's stay by the periods in which they presided. Somebody who is not recorded as in the room at all gets
+// the whole sitting.
+func (x Sitting) stayOfChair(stay attendance.Stay, actions []action) (_ attendance.Stay, isChanged bool) {
+	for _, a := range actions {
+		if a.refusal != PersonPresided || a.isPossibleDuring(stay) {
+			continue
+		}
+		if stay.As != attendance.Present {
+			return attendance.Stay{As: attendance.Present, Spans: []attendance.Span{{}}}, true
+		}
+
+		var presided attendance.Span
+		if a.from.After(x.Started) {
+			presided.From = a.from
+		}
+		if a.to.Before(x.endOr(x.Started.AddDate(1, 0, 0))) {
+			presided.To = a.to.Add(time.Millisecond) // the chair is there at the handover
+		}
+
+		stay = stay.With(presided)
+		isChanged = true
+	}
+
+	return stay, isChanged
 }
