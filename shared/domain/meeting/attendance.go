@@ -141,6 +141,19 @@ func (d *decision) recordPresence(c RecordPresence) error {
 	}
 
 	d.emit("", PresenceRecorded{People: changed, As: c.As, Sitting: sitting})
+	if sitting > 0 && !isSelf {
+		return d.checkResultBasisStands(sitting, changed)
+	}
+	return nil
+}
+
+// checkResultBasisStands refuses a command whose events change the attendance on which an announced result rests. That takes
+// CorrectAttendance.
+func (d *decision) checkResultBasisStands(sitting int, people []PersonID) error {
+	attended := d.stateAfterEvents().AttendanceAt(sitting)
+	if slices.ContainsFunc(people, func(who PersonID) bool { return d.state.changesResultBasis(sitting, who, attended[who].Stay()) }) {
+		return newRefusal(NeedsReason, "people")
+	}
 	return nil
 }
 

@@ -437,3 +437,15 @@ func TestRecordedChairDoesNotChangeTheBasisOfAResult(t *testing.T) { // [C37] [C
 	w.mustDo(t, secretary, countOf(liveResultsVoteID, 2, 0))
 	wantRefusal(t, w, secretary, recordedSitting(1, 0, 180, member), meeting.NotPresent)
 }
+
+func TestLateRollCallDoesNotChangeTheBasisOfAResult(t *testing.T) { // [C37] [C58]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: member, As: attendance.Absent})
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 2, 0))
+	w.mustDo(t, secretary, meeting.Reopen{})
+
+	mark := meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Present, Sitting: 1}
+	wantRefusal(t, w, secretary, mark, meeting.NeedsReason)
+	mark.People = []meeting.PersonID{delegate}
+	w.mustDo(t, secretary, mark)
+}
