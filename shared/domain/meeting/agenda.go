@@ -335,6 +335,9 @@ func (d *decision) changeItem(c ChangeItem) error {
 	if d.state.ItemDetails(c.ID) == details && item.Kind == c.Type && item.Minutes == c.Minutes {
 		return nil
 	}
+	if d.state.areMinutesApproved(c.ID) {
+		return newRefusal(MinutesApproved, "minutes")
+	}
 
 	if r := details.Reporter; r != "" && r != d.state.ItemDetails(c.ID).Reporter && item.Restricted {
 		if d.state.Phase == Closed && !slices.Contains(item.Audience, r) { // the audience is final

@@ -449,3 +449,16 @@ func TestLateRollCallDoesNotChangeTheBasisOfAResult(t *testing.T) { // [C37] [C5
 	mark.People = []meeting.PersonID{delegate}
 	w.mustDo(t, secretary, mark)
 }
+
+func TestApprovedRestrictedMinutesKeepTheirFacts(t *testing.T) { // [C53] [C54]
+	w := newPastMeeting(t)
+	ref := w.state.MinutesOf("beta")
+	submit := submitCommand(ref, 1)
+	submit.Signers.Chair.Person = viceChair
+	w.mustDoTrusted(t, secretary, submit)
+	w.mustDoTrusted(t, viceChair, approveCommand(ref, 1))
+
+	retitle := meeting.ChangeItem{ID: "beta", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Khác"}}
+	wantRefusal(t, w, secretary, retitle, meeting.MinutesApproved)
+	wantRefusal(t, w, secretary, recordedSitting(1, 30, 100, member), meeting.MinutesApproved)
+}

@@ -525,6 +525,11 @@ func (s State) areMinutesApproved(item ItemID) bool {
 	return s.IsOfficialFrozen(s.MinutesOf(item))
 }
 
+// areAnyMinutesApproved reports whether the minutes of the meeting, or those of a restricted item, are approved.
+func (s State) areAnyMinutesApproved() bool {
+	return s.areMinutesApproved("") || slices.ContainsFunc(s.Agenda, s.areMinutesApproved)
+}
+
 // MinutesOf returns the minutes that state the proceedings of an item: its own if it is restricted, and else those of the meeting.
 func (s State) MinutesOf(item ItemID) OfficialRef {
 	if s.Items[item].Restricted {

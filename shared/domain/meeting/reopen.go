@@ -79,7 +79,7 @@ func (d *decision) reopen(c Reopen) error {
 		return nil
 	case d.isDifferentSittingNumber(c.Sitting):
 		return newRefusal(ChangedSinceRead, "sitting")
-	case s.areMinutesApproved(""), slices.ContainsFunc(s.Agenda, s.areMinutesApproved):
+	case s.areAnyMinutesApproved():
 		return newRefusal(MinutesApproved, "minutes")
 	}
 

@@ -109,7 +109,7 @@ func (d *decision) recordSitting(c RecordSitting) error {
 		return newRefusal(Invalid, "closes")
 	case isRecorded && !closes:
 		return nil
-	case d.state.areMinutesApproved(""):
+	case d.state.areAnyMinutesApproved():
 		return newRefusal(MinutesApproved, "minutes")
 	case isNew && (d.state.Phase == Closed || d.state.isSittingInProgress()):
 		return newRefusal(BadState, string(d.state.Phase))
