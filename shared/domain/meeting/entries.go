@@ -208,9 +208,9 @@ func (d *decision) factOf(e Event) enteredFact {
 	case ItemsOrdered:
 		return about(secretariat.FactItem, "", s.Presiding)
 	case VoteAnnounced:
-		return about(secretariat.FactCount, string(b.Vote), s.Presiding)
+		return about(secretariat.FactCount, string(b.Vote), d.chairOfVote(e.Item, b.Vote))
 	case VoteCorrected:
-		return about(secretariat.FactCount, string(b.Vote), s.Presiding)
+		return about(secretariat.FactCount, string(b.Vote), d.chairOfVote(e.Item, b.Vote))
 	case official.VersionApproved:
 		return about(secretariat.FactApproval, ApprovalSubject(b.Target), b.OnPaper.Approver)
 	case ConsultationSent:
@@ -223,6 +223,16 @@ func (d *decision) factOf(e Event) enteredFact {
 	}
 
 	return enteredFact{}
+}
+
+// chairOfVote returns who presided over a vote at the time that it has after the command. For a vote in writing, that is the last chair.
+func (d *decision) chairOfVote(item ItemID, id VoteID) PersonID {
+	s := d.stateAfterEvents()
+	v, _ := s.Contents[item].FindVote(id)
+	if number := s.SittingOfVote(v); number > 0 {
+		return s.Sittings[number-1].ChairAt(v.Opened)
+	}
+	return s.Presiding
 }
 
 // currentOrNextSitting returns the number of the sitting in progress, or else of the next one.

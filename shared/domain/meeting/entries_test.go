@@ -462,3 +462,17 @@ func TestApprovedRestrictedMinutesKeepTheirFacts(t *testing.T) { // [C53] [C54]
 	wantRefusal(t, w, secretary, retitle, meeting.MinutesApproved)
 	wantRefusal(t, w, secretary, recordedSitting(1, 30, 100, member), meeting.MinutesApproved)
 }
+
+func TestCountIsEnteredForTheChairOfItsTime(t *testing.T) { // [C50]
+	w := newPastMeeting(t)
+	held := recordedSitting(1, 0, 180, chair)
+	held.Chairs = append(held.Chairs, viceChair)
+	held.Handovers = []time.Time{minute(120)}
+	w.mustDo(t, secretary, held)
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+
+	isCount := func(f meeting.EnteredFact) bool { return f.Fact == secretariat.FactCount }
+	if !slices.ContainsFunc(w.state.EntriesFor(chair), isCount) || slices.ContainsFunc(w.state.EntriesFor(viceChair), isCount) {
+		t.Errorf("the entries are %+v", w.state.Secretariat["alpha"].Entries)
+	}
+}
