@@ -476,3 +476,19 @@ func TestCountIsEnteredForTheChairOfItsTime(t *testing.T) { // [C50]
 		t.Errorf("the entries are %+v", w.state.Secretariat["alpha"].Entries)
 	}
 }
+
+func TestLateCommandsLeaveATurnInItsRestrictedItem(t *testing.T) { // [C30]
+	w := newPastMeeting(t)
+	write := turn("alpha", "n1", member, "Mật")
+	w.mustDo(t, secretary, write)
+	w.mustDo(t, secretary, meeting.PlaceNote{Item: "beta", Note: "n1", Placement: write.Placement})
+
+	write.Text = "Mật hai"
+	write.Replaces = text.BaseOf("Mật")
+	wantRefusal(t, w, secondSecretary, write, meeting.ChangedSinceRead)
+
+	place := meeting.PlaceNote{Item: "alpha", Note: "n1", Placement: meeting.Placement{Speaker: viceChair}}
+	wantRefusal(t, w, secretary, place, meeting.ChangedSinceRead)
+	place.From = "beta"
+	w.mustDo(t, secretary, place)
+}

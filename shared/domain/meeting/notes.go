@@ -39,6 +39,8 @@ type (
 		Item ItemID             `json:"item,omitempty"`
 		Note secretariat.NoteID `json:"note"`
 		Placement
+		// From is the item in which the sender saw the note. A note leaves a restricted item only if From names it.
+		From ItemID `json:"from,omitempty"`
 	}
 	// RemoveNote deletes a note. Lines that the sender has not seen stay, and so does the note then.
 	RemoveNote struct {
@@ -311,6 +313,14 @@ func (d *decision) writeNote(c WriteNote) error {
 		return d.changeNoteText(item, old, merged, hasConflict || (old.HasConflict && !isReviewed))
 	}
 
+	hasNote := func(item ItemID) bool {
+		_, ok := d.state.Secretariat[item].Note(c.Note)
+		return ok
+	}
+	if c.Replaces != "" && slices.ContainsFunc(d.state.Agenda, hasNote) { // it was moved to an item that the sender may not see
+		return newRefusal(ChangedSinceRead, "item")
+	}
+
 	p, err := d.normalizePlacement(c.Item, c.Placement)
 	if err != nil {
 		return err
@@ -388,6 +398,8 @@ func (d *decision) placeNote(c PlaceNote) error {
 		return err
 	case d.state.areMinutesApproved(from):
 		return newRefusal(MinutesApproved, "minutes")
+	case from != c.Item && from != c.From && d.state.Items[from].Restricted:
+		return newRefusal(ChangedSinceRead, "from")
 	case from != c.Item:
 		d.emitTo(SecretariatStream(from), NoteRemoved{c.Note})
 		return d.addNote(c.Item, p.placed(old))

@@ -73,7 +73,7 @@ func (svc *Service) PlaceTurn(meetingID string, from meeting.ItemID, turn Turn, 
 		t := u.find(from, turn.ID)
 		switch {
 		case exists:
-			return svc.device.Submit(meetingID, meeting.PlaceNote{Entered: c.entered(), Item: to, Note: turn.ID, Placement: p})
+			return svc.device.Submit(meetingID, meeting.PlaceNote{Entered: c.entered(), Item: to, Note: turn.ID, Placement: p, From: from})
 		case t != nil && !turn.IsProposed:
 			t.Item = to
 			t.Placement = p
