@@ -109,13 +109,13 @@ func (svc *Service) MarkPresent(meetingID string, sitting int, correction Correc
 	return nil
 }
 
-// Chairs lists the participants who have the Chair role, except the user. They can consent to a correction. The one who presided
+// Chairs lists the chairs who have the power to approve, except the user. They can consent to a correction. The one who presided
 // last comes first.
 func (svc *Service) Chairs(meetingID string) (out []device.PersonRow) {
 	c := svc.currentContext(meetingID)
 	for _, p := range c.everyone() {
 		switch {
-		case !p.HasRole(meeting.Chair) || p.Person == c.Me:
+		case !c.State.MayApprove(p.Person, "") || p.Person == c.Me:
 		case p.Person == c.State.Presiding:
 			out = slices.Insert(out, 0, agenda.PersonRowOf(p))
 		default:
