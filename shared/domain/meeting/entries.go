@@ -389,9 +389,10 @@ func (s State) withFact(f EnteredFact) (_ EnteredFact, stands bool) {
 		answer, _ := s.Secretariat[f.Item].Answers.Find(f.Person, f.Subject == secretariat.LateAnswer)
 		return f, answer.EnteredBy != ""
 	case secretariat.FactConclusion:
-		c, _ := s.Contents[f.Item].Conclusion()
+		c := s.Contents[f.Item].lastRevision()
+		f.Text = c.Reason // the removal of an approved text has nothing else
 		f.ChangedAt = laterOf(f.ChangedAt, c.At)
-		return f, c.Text != "" && c.By != f.Person && c.ApprovedAt.IsZero()
+		return f, (c.Text != "" || c.Reason != "") && c.By != f.Person && c.ApprovedAt.IsZero()
 	case secretariat.FactConsent:
 		f.Text = s.reasonOfCorrection(f.Item, f.Subject)
 	case secretariat.FactSitting:

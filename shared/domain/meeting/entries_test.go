@@ -492,3 +492,13 @@ func TestLateCommandsLeaveATurnInItsRestrictedItem(t *testing.T) { // [C30]
 	place.From = "beta"
 	w.mustDo(t, secretary, place)
 }
+
+func TestChairIsToldOfARemovedConclusion(t *testing.T) { // [C33] [C51]
+	w := newOpenMeeting(t)
+	w.mustDo(t, chair, meeting.RecordConclusion{Item: "alpha", Text: "Một"})
+	w.mustDo(t, chair, meeting.ApproveConclusion{Item: "alpha", Number: 1})
+	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Replaces: text.BaseOf("Một"), Reason: "Nhầm nội dung"})
+	if got := w.state.EntriesFor(chair); len(got) != 1 || got[0].Text != "Nhầm nội dung" {
+		t.Errorf("the chair reads %+v", got)
+	}
+}

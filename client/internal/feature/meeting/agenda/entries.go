@@ -135,6 +135,9 @@ func (w entryWording) describe() (title, value string) {
 		return w.t("entry.fact_count"), joinTexts("\n", vote.Plan.Question, value)
 	case secretariat.FactConclusion:
 		conclusion, _ := content.Conclusion()
+		if conclusion.Text == "" {
+			return w.t("entry.fact_conclusion_removed"), f.Text
+		}
 		return w.t("conclusion.title"), conclusion.Text
 	case secretariat.FactApproval:
 		value = w.State.Title
