@@ -120,7 +120,13 @@ func (svc *Service) ChangeItem(meetingID string, id meeting.ItemID, change func(
 	s := svc.State(meetingID)
 	details := s.ItemDetails(id)
 	change(&details)
-	return svc.device.Submit(meetingID, meeting.ChangeItem{ID: id, Type: s.Items[id].Kind, Details: details, Minutes: s.Items[id].Minutes})
+	return svc.device.Submit(meetingID, meeting.ChangeItem{
+		ID:       id,
+		Type:     s.Items[id].Kind,
+		Details:  details,
+		Minutes:  s.Items[id].Minutes,
+		Replaces: meeting.DigestOfItem(s.ItemDetails(id)),
+	})
 }
 
 // CanRemoveItem reports whether an item can be taken off the agenda.
