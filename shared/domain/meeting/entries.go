@@ -208,9 +208,9 @@ func (d *decision) factOf(e Event) enteredFact {
 	case ItemsOrdered:
 		return about(secretariat.FactItem, "", s.Presiding)
 	case VoteAnnounced:
-		return about(secretariat.FactCount, string(b.Vote), s.Presiding)
+		return about(secretariat.FactCount, string(b.Vote), d.chairOfVote(e.Item, b.Vote))
 	case VoteCorrected:
-		return about(secretariat.FactCount, string(b.Vote), s.Presiding)
+		return about(secretariat.FactCount, string(b.Vote), d.chairOfVote(e.Item, b.Vote))
 	case official.VersionApproved:
 		return about(secretariat.FactApproval, ApprovalSubject(b.Target), b.OnPaper.Approver)
 	case ConsultationSent:
@@ -223,6 +223,16 @@ func (d *decision) factOf(e Event) enteredFact {
 	}
 
 	return enteredFact{}
+}
+
+// chairOfVote returns who presided over a vote at the time that it has after the command. For a vote in writing, that is the last chair.
+func (d *decision) chairOfVote(item ItemID, id VoteID) PersonID {
+	s := d.stateAfterEvents()
+	v, _ := s.Contents[item].FindVote(id)
+	if number := s.SittingOfVote(v); number > 0 {
+		return s.Sittings[number-1].ChairAt(v.Opened)
+	}
+	return s.Presiding
 }
 
 // currentOrNextSitting returns the number of the sitting in progress, or else of the next one.
@@ -265,14 +275,12 @@ func (d *decision) recordEntries() {
 }
 
 // requireConsent checks that a secretary names the chair who has agreed to a correction, and enters that consent for the chair.
-// A sender who presides needs nobody's consent.
+// That chair must have the power to approve. A sender who has it needs nobody's consent.
 func (d *decision) requireConsent(chair PersonID, item ItemID, subject string) error {
-	me := d.actor.Person
-	p, _ := d.state.Person(chair)
 	switch {
-	case me == d.state.Presiding:
+	case d.state.MayApprove(d.actor.Person, item):
 		return nil
-	case chair == me || !p.HasRole(Chair):
+	case !d.state.MayApprove(chair, item):
 		return newRefusal(NeedsConsent, "consent_of")
 	}
 
@@ -381,9 +389,10 @@ func (s State) withFact(f EnteredFact) (_ EnteredFact, stands bool) {
 		answer, _ := s.Secretariat[f.Item].Answers.Find(f.Person, f.Subject == secretariat.LateAnswer)
 		return f, answer.EnteredBy != ""
 	case secretariat.FactConclusion:
-		c, _ := s.Contents[f.Item].Conclusion()
+		c := s.Contents[f.Item].lastRevision()
+		f.Text = c.Reason // the removal of an approved text has nothing else
 		f.ChangedAt = laterOf(f.ChangedAt, c.At)
-		return f, c.Text != "" && c.By != f.Person && c.ApprovedAt.IsZero()
+		return f, (c.Text != "" || c.Reason != "") && c.By != f.Person && c.ApprovedAt.IsZero()
 	case secretariat.FactConsent:
 		f.Text = s.reasonOfCorrection(f.Item, f.Subject)
 	case secretariat.FactSitting:

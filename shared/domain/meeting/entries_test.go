@@ -367,3 +367,138 @@ func TestPersonWithoutAnAccountCanBeNamedAfterwards(t *testing.T) { // [C57]
 	wantRefusal(t, w, secretary, meeting.SetParticipant{Participant: villager.WithRole(meeting.Chair)}, meeting.BadState)
 	wantRefusal(t, w, member, meeting.SetParticipant{Participant: meeting.Participant{Person: "named-2", Name: "A"}}, meeting.NotAllowed)
 }
+
+func TestSittingWithACountCannotBeUndone(t *testing.T) { // [C55]
+	w := newDraftMeeting(t)
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.now = minute(10)
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 1, 0))
+	wantRefusal(t, w, chair, meeting.EndSitting{Undo: true}, meeting.BadState)
+}
+
+func TestSecondChairCorrectsNothingWithoutConsent(t *testing.T) { // [C33] [C37] [C61]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+	w.mustDo(t, chair, meeting.RecordConclusion{Item: "alpha", Text: "Một"})
+	w.mustDo(t, chair, meeting.ApproveConclusion{Item: "alpha", Number: 1})
+
+	w.mustDo(t, secretary, meeting.Reopen{})
+	for _, who := range []meeting.PersonID{secretary, secondSecretary} {
+		w.mustDo(t, secretary, meeting.SetParticipant{Participant: w.state.People[who].WithRole(meeting.Chair)})
+	}
+	w.mustDo(t, secretary, recordedSitting(1, 0, 180, secretary))
+	wantRefusal(t, w, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Hai", Replaces: text.BaseOf("Một")}, meeting.NeedsReason)
+
+	recount := countOf(liveResultsVoteID, 2, 1)
+	recount.Reason = "Đếm lại"
+	wantRefusal(t, w, secretary, recount, meeting.NeedsConsent)
+	recount.ConsentOf = secondSecretary
+	wantRefusal(t, w, secretary, recount, meeting.NeedsConsent)
+	recount.ConsentOf = chair
+	w.mustDo(t, secretary, recount)
+}
+
+func TestReopeningGivesNoPowerOverResults(t *testing.T) { // [C58]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+	w.mustDo(t, secretary, meeting.Reopen{})
+	w.mustDo(t, secretary, meeting.AllowActing{Person: secretary, On: true})
+
+	correct := meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: countOf("", 2, 1).Tally, Reason: "Đếm lại"}
+	annul := meeting.AnnulVote{Item: "alpha", Vote: liveResultsVoteID, Reason: "Nhầm"}
+	wantRefusal(t, w, secretary, correct, meeting.NeedsConsent)
+	wantRefusal(t, w, secretary, annul, meeting.NeedsConsent)
+
+	w.mustDo(t, chair, meeting.AllowActing{Person: secretary, On: true})
+	w.mustDo(t, secretary, correct)
+	w.mustDo(t, chair, annul)
+}
+
+func TestRecordedChairKeepsTheirOtherAttendance(t *testing.T) { // [C53]
+	w := newPastMeeting(t)
+	spans := []attendance.Span{{From: minute(30), To: minute(60)}, {From: minute(122)}}
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: viceChair, As: attendance.Present, Spans: spans})
+
+	held := recordedSitting(1, 0, 180, chair)
+	held.Chairs = append(held.Chairs, viceChair)
+	held.Handovers = []time.Time{minute(120)}
+	w.mustDo(t, secretary, held)
+
+	spans[1].From = minute(120)
+	if got := w.state.AttendanceAt(1)[viceChair].Stay().Spans; !slices.Equal(got, spans) {
+		t.Errorf("got %v, want %v", got, spans)
+	}
+}
+
+func TestRecordedChairDoesNotChangeTheBasisOfAResult(t *testing.T) { // [C37] [C53]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: member, As: attendance.Absent})
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 2, 0))
+	wantRefusal(t, w, secretary, recordedSitting(1, 0, 180, member), meeting.NotPresent)
+}
+
+func TestLateRollCallDoesNotChangeTheBasisOfAResult(t *testing.T) { // [C37] [C58]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: member, As: attendance.Absent})
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 2, 0))
+	w.mustDo(t, secretary, meeting.Reopen{})
+
+	mark := meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Present, Sitting: 1}
+	wantRefusal(t, w, secretary, mark, meeting.NeedsReason)
+	mark.People = []meeting.PersonID{delegate}
+	w.mustDo(t, secretary, mark)
+}
+
+func TestApprovedRestrictedMinutesKeepTheirFacts(t *testing.T) { // [C53] [C54]
+	w := newPastMeeting(t)
+	ref := w.state.MinutesOf("beta")
+	submit := submitCommand(ref, 1)
+	submit.Signers.Chair.Person = viceChair
+	w.mustDoTrusted(t, secretary, submit)
+	w.mustDoTrusted(t, viceChair, approveCommand(ref, 1))
+
+	retitle := meeting.ChangeItem{ID: "beta", Type: meeting.ItemDecide, Details: meeting.ItemDetails{Title: "Khác"}}
+	wantRefusal(t, w, secretary, retitle, meeting.MinutesApproved)
+	wantRefusal(t, w, secretary, recordedSitting(1, 30, 100, member), meeting.MinutesApproved)
+}
+
+func TestCountIsEnteredForTheChairOfItsTime(t *testing.T) { // [C50]
+	w := newPastMeeting(t)
+	held := recordedSitting(1, 0, 180, chair)
+	held.Chairs = append(held.Chairs, viceChair)
+	held.Handovers = []time.Time{minute(120)}
+	w.mustDo(t, secretary, held)
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+
+	isCount := func(f meeting.EnteredFact) bool { return f.Fact == secretariat.FactCount }
+	if !slices.ContainsFunc(w.state.EntriesFor(chair), isCount) || slices.ContainsFunc(w.state.EntriesFor(viceChair), isCount) {
+		t.Errorf("the entries are %+v", w.state.Secretariat["alpha"].Entries)
+	}
+}
+
+func TestLateCommandsLeaveATurnInItsRestrictedItem(t *testing.T) { // [C30]
+	w := newPastMeeting(t)
+	write := turn("alpha", "n1", member, "Mật")
+	w.mustDo(t, secretary, write)
+	w.mustDo(t, secretary, meeting.PlaceNote{Item: "beta", Note: "n1", Placement: write.Placement})
+
+	write.Text = "Mật hai"
+	write.Replaces = text.BaseOf("Mật")
+	wantRefusal(t, w, secondSecretary, write, meeting.ChangedSinceRead)
+
+	place := meeting.PlaceNote{Item: "alpha", Note: "n1", Placement: meeting.Placement{Speaker: viceChair}}
+	wantRefusal(t, w, secretary, place, meeting.ChangedSinceRead)
+	place.From = "beta"
+	w.mustDo(t, secretary, place)
+}
+
+func TestChairIsToldOfARemovedConclusion(t *testing.T) { // [C33] [C51]
+	w := newOpenMeeting(t)
+	w.mustDo(t, chair, meeting.RecordConclusion{Item: "alpha", Text: "Một"})
+	w.mustDo(t, chair, meeting.ApproveConclusion{Item: "alpha", Number: 1})
+	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Replaces: text.BaseOf("Một"), Reason: "Nhầm nội dung"})
+	if got := w.state.EntriesFor(chair); len(got) != 1 || got[0].Text != "Nhầm nội dung" {
+		t.Errorf("the chair reads %+v", got)
+	}
+}
