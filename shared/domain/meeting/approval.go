@@ -17,12 +17,25 @@ import (
 // This file implements rules [C61] and [C62] of the specification: who may approve, and how a secretary enters an approval on paper.
 
 // MayApprove reports whether a person has the power to approve what belongs to an item, or to the whole meeting if item is "".
-// That is a chair who sees it. A chair who is also a secretary has it only if no other such chair is without that role, so a
-// secretary gains nothing by making herself a second chair.
+// That is a chair who sees it. A chair without an account has it only if no such chair has one, and a chair who is also a secretary only
+// if all of them are. So a secretary gains nothing by inventing a second chair, or by making herself one.
 func (s State) MayApprove(who PersonID, item ItemID) bool {
 	isReadingChair := func(id PersonID) bool { return s.People[id].HasRole(Chair) && (item == "" || s.MaySeeItem(id, item)) }
-	isOnlyChair := func(p Participant) bool { return !p.HasRole(Secretary) && isReadingChair(p.Person) }
-	return isReadingChair(who) && (!s.People[who].HasRole(Secretary) || s.firstByPrecedence(isOnlyChair) == "")
+	comesFirst := func(p Participant) bool {
+		return isReadingChair(p.Person) && approverRank(p) < approverRank(s.People[who])
+	}
+	return isReadingChair(who) && s.firstByPrecedence(comesFirst) == ""
+}
+
+// approverRank is lower for the chairs whose approval depends less on a secretary's word.
+func approverRank(p Participant) int {
+	switch {
+	case p.HasRole(Secretary):
+		return 2
+	case p.HasNoAccount:
+		return 1
+	}
+	return 0
 }
 
 // Approvers lists, by precedence, who may approve what submitter has submitted. item is as in MayApprove.

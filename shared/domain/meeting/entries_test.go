@@ -1,6 +1,7 @@
 package meeting_test
 
 import (
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -500,5 +501,60 @@ func TestChairIsToldOfARemovedConclusion(t *testing.T) { // [C33] [C51]
 	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Replaces: text.BaseOf("Một"), Reason: "Nhầm nội dung"})
 	if got := w.state.EntriesFor(chair); len(got) != 1 || got[0].Text != "Nhầm nội dung" {
 		t.Errorf("the chair reads %+v", got)
+	}
+}
+
+func TestWronglyRecordedChairLosesTheRole(t *testing.T) { // [C53]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, recordedSitting(1, 0, 180, member))
+	if !w.state.MayApprove(member, "") {
+		t.Error("the recorded chair may not approve")
+	}
+
+	w.mustDo(t, secretary, recordedSitting(1, 0, 180, viceChair))
+	if w.state.People[member].HasRole(meeting.Chair) || !w.state.People[chair].HasRole(meeting.Chair) {
+		t.Errorf("the member has the roles %v, and the planned chair %v", w.state.People[member].Roles, w.state.People[chair].Roles)
+	}
+}
+
+func TestInventedChairCannotApproveForOneWithAnAccount(t *testing.T) { // [C61]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "x", Name: "X", HasNoAccount: true}})
+	w.mustDo(t, secretary, recordedSitting(1, 0, 180, "x"))
+	w.mustDoTrusted(t, secretary, submitCommand(noticeRef, 1))
+
+	_, err := w.doTrusted(secretary, approveOnPaper(noticeRef, "x"))
+	expectRefusalCode(t, err, meeting.MayNotApprove)
+}
+
+func TestObjectionAfterTheSubmissionIsAnsweredBeforeTheApproval(t *testing.T) { // [C56]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, turn("alpha", "n1", member, "Nhất trí."))
+	w.mustDoTrusted(t, secretary, submitCommand(mainMinutes, 1))
+	w.mustDo(t, member, objectionToTurn("o", "n1"))
+	_, err := w.doTrusted(chair, approveCommand(mainMinutes, 1))
+	expectRefusalCode(t, err, meeting.ObjectionUnanswered)
+
+	w.mustDo(t, secretary, meeting.AnswerObjection{ID: "o", Item: "alpha", Text: "Sổ tay ghi như vậy."})
+	w.mustDoTrusted(t, chair, approveCommand(mainMinutes, 1))
+}
+
+func TestCountStandsWhileAnApprovedNoticeStatesIt(t *testing.T) { // [C55]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+	w.mustDoTrusted(t, secretary, submitCommand(noticeRef, 1))
+	w.mustDoTrusted(t, chair, approveCommand(noticeRef, 1))
+
+	correction := countOf(liveResultsVoteID, 0, 3)
+	correction.Reason = "Ghi nhầm"
+	correction.ConsentOf = chair
+	_, err := w.do(secretary, correction)
+	expectRefusalCode(t, err, meeting.InUse)
+}
+
+func expectRefusalCode(t *testing.T, err error, want meeting.Code) {
+	t.Helper()
+	if refusal, ok := errors.AsType[*meeting.Refusal](err); !ok || refusal.Code != want {
+		t.Errorf("got %v, want the refusal %s", err, want)
 	}
 }

@@ -343,6 +343,8 @@ func (c ApproveOfficial) decide(o officialDecision) error {
 		return newRefusal(BadState, string(o.state.Phase))
 	case c.TextDigest != o.version.TextDigest:
 		return newRefusal(ChangedSinceRead, "text")
+	case slices.ContainsFunc(o.state.Review(o.ref), func(p Problem) bool { return p.Kind == OpenObjection }): // since the submission
+		return newRefusal(ObjectionUnanswered, "review")
 	}
 
 	approvalErr := o.checkApproval(o.state.RestrictedItemOf(o.ref), o.version.Submitted, c.OnPaperBy)

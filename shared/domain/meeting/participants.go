@@ -45,6 +45,8 @@ type Participant struct {
 	// HasNoAccount marks a person who is not on the roster. The secretary chooses the ID and types the name, and enters all that the
 	// person does (SPEC [C57]).
 	HasNoAccount bool `json:"has_no_account,omitempty"`
+	// IsChairByRecord marks a Chair role that RecordSitting has given, and takes back if the person turns out not to have presided.
+	IsChairByRecord bool `json:"is_chair_by_record,omitempty"`
 }
 
 // IsGuest reports whether the participant is a guest of single items or of the whole meeting. A guest votes only if
@@ -257,6 +259,7 @@ func (p Participant) normalize() (Participant, error) {
 	}
 
 	p.WholeMeetingGuest = p.WholeMeetingGuest && p.Roles == nil && !p.Member
+	p.IsChairByRecord = p.IsChairByRecord && p.HasRole(Chair)
 	return p, nil
 }
 
@@ -301,6 +304,7 @@ func (p Participant) equal(q Participant) bool {
 		p.StandInFor == q.StandInFor &&
 		p.WholeMeetingGuest == q.WholeMeetingGuest &&
 		p.HasNoAccount == q.HasNoAccount &&
+		p.IsChairByRecord == q.IsChairByRecord &&
 		slices.Equal(p.Roles, q.Roles)
 }
 

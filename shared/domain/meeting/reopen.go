@@ -129,10 +129,10 @@ func (d *decision) readmitGuest(c ReadmitGuest) error {
 }
 
 // checkOfficialDocumentsStand refuses a command that takes away what an official document rests on. Such documents exist only after
-// the close, which otherwise prevents these changes.
+// the close.
 func (d *decision) checkOfficialDocumentsStand() error {
 	s := d.state
-	if !s.WasReopened() || s.Phase == Closed {
+	if !s.WasReopened() && s.Phase != Closed {
 		return nil
 	}
 

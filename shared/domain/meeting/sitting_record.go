@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -122,6 +123,7 @@ func (d *decision) recordSitting(c RecordSitting) error {
 		func() error { return d.openRecordedSitting(want) },
 		func() error { return d.endRecordedSitting(want, closes) },
 		func() error { return d.correctSitting(want) },
+		d.dismissChairs,
 	)
 }
 
@@ -192,18 +194,34 @@ func (d *decision) appointChairs(chairs []PersonID) error {
 	for _, who := range sortedPeople(chairs) {
 		p, takesPart := d.state.People[who]
 		_, wasParticipant := d.state.FormerParticipants[who]
-		hasPresided := slices.ContainsFunc(d.state.Sittings, func(x Sitting) bool { return slices.Contains(x.Presided, who) })
 		switch {
-		case p.HasRole(Chair), wasParticipant && hasPresided && !d.state.isSittingInProgress():
+		case p.HasRole(Chair), wasParticipant && d.state.hasPresided(who) && !d.state.isSittingInProgress():
 			continue
 		case !takesPart || p.HasRole(Secretary) || p.HasRole(Guest) || p.HasRole(Projector):
 			return newRefusal(NoChair, "chairs")
 		}
 
 		p.WholeMeetingGuest = false
+		p.IsChairByRecord = true
 		d.emit("", ParticipantSet{p.WithRole(Chair)})
 	}
 
+	return nil
+}
+
+func (s State) hasPresided(who PersonID) bool {
+	return slices.ContainsFunc(s.Sittings, func(x Sitting) bool { return slices.Contains(x.Presided, who) })
+}
+
+// dismissChairs takes the Chair role from those who had it only because they were recorded as presiding, and no longer are.
+func (d *decision) dismissChairs() error {
+	for _, who := range slices.Sorted(maps.Keys(d.state.People)) {
+		if p := d.state.People[who]; p.IsChairByRecord && !d.state.hasPresided(who) {
+			p.IsChairByRecord = false
+			p.Roles = append([]Role(nil), slices.DeleteFunc(slices.Clone(p.Roles), func(r Role) bool { return r == Chair })...)
+			d.emit("", ParticipantSet{p})
+		}
+	}
 	return nil
 }
 

@@ -13,7 +13,6 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/ui/kit/a11y"
-	"phonghop/client/internal/ui/kit/textedit"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/pageview"
@@ -165,11 +164,10 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 		parent.clip = parent.clip.intersect(box)
 		parent.scrollsX = true
 		parent.scrollsY = true
-	case *textedit.Editor:
-		parent.isInsideEditor = true
 	case *fynewidget.Entry:
 		parent.isInsideTextEntry = true
-	default:
+	default: // by name, because the tests of these widgets import this package
+		parent.isInsideEditor = parent.isInsideEditor || fmt.Sprintf("%T", o) == "*textedit.Editor"
 		if strings.HasSuffix(fmt.Sprintf("%T", o), ".textEntry") {
 			parent.isInsideTextEntry = true
 		}

@@ -164,7 +164,13 @@ func (svc *Service) ParseNames(lines string) (out []Name) {
 	return out
 }
 
-var honorificByWord = map[string]roster.Honorific{"ông ": roster.Sir, "bà ": roster.Madam, "đồng chí ": "", "đ/c ": "", "đc ": ""}
+var honorificByWord = map[string]roster.Honorific{
+	"ông ":      roster.Sir,
+	"bà ":       roster.Madam,
+	"đồng chí ": roster.Comrade,
+	"đ/c ":      roster.Comrade,
+	"đc ":       roster.Comrade,
+}
 
 func parseName(line string, people []roster.Person) Name {
 	line, _ = text.CleanLine(line, 0, len(line))

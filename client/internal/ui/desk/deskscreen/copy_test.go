@@ -24,6 +24,7 @@ const (
 func closeWithUnfinishedItems(r *apptest.Room) {
 	r.T.Helper()
 	r.OpenSitting()
+	r.Do(apptest.Secretary, meeting.RecordItem{Item: apptest.ReportItem, State: meeting.Done})
 	r.Do(apptest.Chair, meeting.SetItemState{Item: apptest.BudgetItem, To: meeting.Postponed, Reason: "Hết giờ"}, meeting.Close{})
 }
 

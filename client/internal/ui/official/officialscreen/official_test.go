@@ -271,7 +271,7 @@ func TestChairReturnsADraftWithMarks(t *testing.T) {
 
 		withMarks := len(apptest.FindAll[*canvas.Image](w)) // marks are drawn as images over that of the page
 
-		press(w, "issuing.resubmit")
+		press(w, "issuing.resubmit", "issuing.submit_anyway") // the notes have no speakers
 		w.ExpectNoText(i18n.T("issuing.marked_page", 2))
 		w.Go(route.ListedOfficialDocument{Meeting: apptest.MeetingID, Ref: minutesRef, Page: 2})
 		w.ExpectText(secondPage)
