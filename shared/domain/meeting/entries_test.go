@@ -546,6 +546,7 @@ func TestCountStandsWhileAnApprovedNoticeStatesIt(t *testing.T) { // [C55]
 	w.mustDoTrusted(t, chair, approveCommand(noticeRef, 1))
 
 	correction := countOf(liveResultsVoteID, 0, 3)
+	correction.Tally.Chairman = -1
 	correction.Reason = "Ghi nhầm"
 	correction.ConsentOf = chair
 	_, err := w.do(secretary, correction)

@@ -2,6 +2,7 @@ package deskscreen_test
 
 import (
 	"testing"
+	"time"
 
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
@@ -25,6 +26,7 @@ func closeWithUnfinishedItems(r *apptest.Room) {
 	r.T.Helper()
 	r.OpenSitting()
 	r.Do(apptest.Secretary, meeting.RecordItem{Item: apptest.ReportItem, State: meeting.Done})
+	r.Wait(time.Minute)
 	r.Do(apptest.Chair, meeting.SetItemState{Item: apptest.BudgetItem, To: meeting.Postponed, Reason: "Hết giờ"}, meeting.Close{})
 }
 
