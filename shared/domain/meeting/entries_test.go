@@ -541,11 +541,15 @@ func TestObjectionAfterTheSubmissionIsAnsweredBeforeTheApproval(t *testing.T) { 
 
 func TestCountStandsWhileAnApprovedNoticeStatesIt(t *testing.T) { // [C55]
 	w := newPastMeeting(t)
-	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	plan.Question = "Thông qua kế hoạch"
+	plan.Kind = meeting.Approval
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "plan", Plan: plan})
+	w.mustDo(t, secretary, countOf("plan", 3, 0))
 	w.mustDoTrusted(t, secretary, submitCommand(noticeRef, 1))
 	w.mustDoTrusted(t, chair, approveCommand(noticeRef, 1))
 
-	correction := countOf(liveResultsVoteID, 0, 3)
+	correction := countOf("plan", 0, 3)
 	correction.Tally.Chairman = -1
 	correction.Reason = "Ghi nhầm"
 	correction.ConsentOf = chair
