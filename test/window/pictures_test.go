@@ -18,6 +18,7 @@ import (
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/secretariat"
 	"phonghop/test/harness"
 )
 
@@ -177,9 +178,18 @@ func (p *pictureTour) vote() error {
 		return meeting.CastVote{Item: budgetItem, Vote: budgetVote, Ballot: poll.Ballot{Marks: []int{mark}}}
 	}
 
+	speak := func(who meeting.PersonID, words string) func() error {
+		turn := meeting.WriteNote{Item: budgetItem, Note: secretariat.NoteID(who), Placement: meeting.Placement{Speaker: who}, Text: words}
+		return func() error {
+			return runAll(p.send("tuong", meeting.GiveFloor{Item: budgetItem, To: who}), p.send("van", turn))
+		}
+	}
+
 	return runAll(
-		p.send("tuong", meeting.GiveFloor{Item: budgetItem, To: "uyen"}, meeting.GiveFloor{Item: budgetItem, To: "hien"},
-			meeting.GiveFloor{Item: budgetItem, To: "thuoc"}, meeting.EndSpeech{Item: budgetItem, Person: "thuoc"}),
+		speak("uyen", "Thu tiền sử dụng đất mới đạt 95,7% dự toán. Đề nghị nêu rõ thời hạn đấu giá hai khu đất ven sông."),
+		speak("hien", "Nhất trí với dự toán.\nCần bố trí thêm vốn sửa chữa trường mầm non."),
+		speak("thuoc", "Quy hoạch phân khu điều chỉnh xong trong tháng 02; đấu giá được trong quý II."),
+		p.send("tuong", meeting.EndSpeech{Item: budgetItem, Person: "thuoc"}),
 		p.press(c, p.label("vote.chair.pose")), p.press(c, p.label("vote.chair.open")),
 		p.save(d, "ballot", p.label("vote.option.approve")), p.addFrame,
 		p.tap(c, p.label("vote.option.approve")), p.press(c, p.label("vote.send")),

@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/feature/office/library"
+	"phonghop/client/internal/feature/official/officialdocs"
 	"phonghop/client/internal/feature/official/signing"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
@@ -222,8 +223,8 @@ func (r RecordedAttendance) Address() string { return "/meeting/" + r.Meeting }
 type Review struct {
 	Meeting string
 	Ref     meeting.OfficialRef
-	// Warnings returns other sentences for the list. OnSubmit adds the button that submits the document. Both may be nil.
-	Warnings func() []string
+	// Warnings returns other rows for the list. OnSubmit adds the button that submits the document. Both may be nil.
+	Warnings func() []officialdocs.Warning
 	OnSubmit func()
 }
 

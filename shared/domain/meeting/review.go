@@ -25,7 +25,7 @@ const (
 	NoTimes            ProblemKind = "no_times"            // only the day of Sitting is recorded
 	LongSitting        ProblemKind = "long_sitting"        // it lasted longer than MaxUsualSitting
 	NoAttendance       ProblemKind = "no_attendance"       // nothing is recorded about a member
-	LateByTap          ProblemKind = "late_by_tap"         // only the time of a tap says that a person came late
+	LateByTap          ProblemKind = "late_by_tap"         // only the time of a tap says that a person missed the opening
 	ItemNotConsidered  ProblemKind = "item_not_considered" // and was neither postponed nor withdrawn
 	ItemUnfinished     ProblemKind = "item_unfinished"
 	NoConclusion       ProblemKind = "no_conclusion"        // on an item that was considered, and has no result of a vote either
@@ -111,7 +111,8 @@ func (s State) reviewSittings(restricted ItemID) (out []Problem) {
 			case restricted != "" && !slices.Contains(s.Items[restricted].Audience, who):
 			case p.Member && !a.Attended && !a.MarkedAbsent && !hasDeclined:
 				out = append(out, Problem{Kind: NoAttendance, Sitting: number, Person: who})
-			case !p.IsGuest() && !isStated && attendance.IsLate(a.Arrived, x.Started):
+			case isStated || p.IsGuest():
+			case attendance.IsLate(a.Arrived, x.Started), p.Member && a.InRoom && !a.AtOpening:
 				out = append(out, Problem{Kind: LateByTap, Sitting: number, Person: who})
 			}
 		}

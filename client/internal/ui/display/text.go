@@ -14,6 +14,9 @@ func FormatSchedule(starts, ends time.Time) string {
 		return ""
 	}
 	starts, ends = starts.Local(), ends.Local()
+	if i18n.IsWholeDay(starts, ends) {
+		return i18n.FormatDate(starts)
+	}
 	if ends.IsZero() || starts.Format(time.DateOnly) != ends.Format(time.DateOnly) {
 		return JoinWithDots(i18n.FormatDate(starts), datefmt.Time(starts))
 	}

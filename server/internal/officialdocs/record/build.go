@@ -82,10 +82,6 @@ func (b *meetingRecordBuilder) trackSitting(e meeting.Event) {
 		sitting.pausedAt = cmp.Or(sitting.pausedAt, e.At) // a second event only changes the planned end
 	case meeting.SittingResumed:
 		sitting.endBreak(e.At)
-	case meeting.NoteTaken:
-		if !body.At.Before(sitting.started()) {
-			sitting.noteCountByAuthor[e.By]++
-		}
 	case meeting.ParticipantSet:
 		sitting.setParticipant(body.Participant, e.At)
 	case meeting.ParticipantRemoved:
@@ -119,6 +115,7 @@ func (b *meetingRecordBuilder) finish() Meeting {
 		b.sittings[n-1].stateWithLatestReplies = s // a reason entered before the closing can only be about the last sitting
 	}
 
+	b.countNotes()
 	b.addVoteRolls()
 	b.addCorrectedSpeakers()
 	numbers := s.NumbersInOrderTaken()
@@ -227,4 +224,15 @@ func sittingAt(sittings []Sitting, t time.Time) int {
 		}
 	}
 	return 0
+}
+
+// countNotes counts each secretary's notes by the sitting that they are about, whenever they were written.
+func (b *meetingRecordBuilder) countNotes() {
+	for item, data := range b.state.Secretariat {
+		for _, n := range data.Notes {
+			if number := b.state.SittingOfNote(item, n.At); number > 0 && number <= len(b.sittings) && !n.IsBlank() {
+				b.sittings[number-1].noteCountByAuthor[n.By]++
+			}
+		}
+	}
 }

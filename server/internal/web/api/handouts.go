@@ -84,11 +84,16 @@ func (h *HandoutHandler) serveSeatCards(r httpx.Request) error {
 
 	for _, person := range state.PeopleInSeatOrder() {
 		p := state.People[person]
+		link := h.joinLink(address, url.Values{protocol.CheckInParam: {id}, protocol.PersonParam: {string(person)}})
+		if p.HasNoAccount {
+			link = printout.Link // there is no name to preselect
+		}
+
 		printout.People = append(printout.People, generator.SeatCard{
 			Seat:     state.Seating.SeatOf(person),
 			Name:     p.Name,
 			Position: p.FullPosition(),
-			Link:     h.joinLink(address, url.Values{protocol.CheckInParam: {id}, protocol.PersonParam: {string(person)}}),
+			Link:     link,
 		})
 	}
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/google/uuid"
 
@@ -95,13 +96,20 @@ type Correction struct {
 	ConsentOf meeting.PersonID
 }
 
-// MarkPresent records people as present throughout a sitting. It stops at the first refusal.
+// MarkPresent records people as present from the start of a sitting. A departure that is recorded stays. It stops at the first refusal.
 func (svc *Service) MarkPresent(meetingID string, sitting int, correction Correction, people ...meeting.PersonID) error {
 	entered := svc.Entered(meetingID)
+	attended := svc.State(meetingID).AttendanceAt(sitting)
 	for _, who := range people {
 		c := meeting.CorrectAttendance{Entered: entered, Sitting: sitting, Person: who, As: attendance.Present}
 		c.Reason = correction.Reason
 		c.ConsentOf = correction.ConsentOf
+		if stay := attended[who].Stay(); len(stay.Spans) > 0 {
+			c.As = stay.As
+			c.Spans = slices.Clone(stay.Spans)
+			c.Spans[0].From = time.Time{}
+		}
+
 		if err := svc.device.Submit(meetingID, c); err != nil {
 			return err
 		}

@@ -60,6 +60,12 @@ func (c meetingContext) writeUpCommands(m PastMeeting) (out []meeting.Command, e
 
 	m.Starts = m.Sitting.Started
 	m.Ends = m.Sitting.Ended
+	if m.Sitting.IsTimeUnknown { // the whole day, which lists show without times
+		year, month, day := m.Starts.Local().Date()
+		m.Starts = time.Date(year, month, day, 0, 0, 0, 0, time.Local)
+		m.Ends = m.Starts.AddDate(0, 0, 1)
+	}
+
 	add(meeting.Create{Description: m.Description, Creator: meeting.Participant{}.WithDetailsOf(me)})
 
 	present := []meeting.Participant{m.Chair}

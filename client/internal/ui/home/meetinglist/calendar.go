@@ -204,7 +204,7 @@ type entry struct {
 func newEntry(m agenda.MeetingRow, day time.Time, detailed bool, onPress func()) *entry {
 	color, background := phaseColors(m.Phase)
 	when := ""
-	if !m.Starts.Before(day) {
+	if !m.Starts.Before(day) && !i18n.IsWholeDay(m.Starts, m.Ends) {
 		when = datefmt.Time(m.Starts.Local())
 		if detailed && !m.Ends.IsZero() && startOfDay(m.Ends).Equal(day) {
 			when += " - " + datefmt.Time(m.Ends.Local())

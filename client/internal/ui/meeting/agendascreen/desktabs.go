@@ -21,10 +21,11 @@ func (v *Page) openDesk() {
 		}
 	}
 
-	editor := deskscreen.New(v.Env, id, show, func() bool { return v.Shell.TopView() == pane.View(v) })
+	isOnTop := func() bool { return v.Shell.TopView() == pane.View(v) }
+	editor := deskscreen.New(v.Env, id, show, isOnTop)
 	d.meetingEditor = editor
 	d.tabs[TabAgenda], d.tabs[TabPeople], d.tabs[TabInvitation] = editor.Tabs()
-	d.tabs[TabProceedings] = minutesscreen.NewTab(v.Env, id)
+	d.tabs[TabProceedings] = minutesscreen.NewTab(v.Env, id, func() bool { return isOnTop() && v.tab == TabProceedings })
 	showsDocuments := func() bool { return v.tab == TabDocuments }
 	d.tabs[TabDocuments] = officialscreen.NewTab(v.Env, id, func() { v.ShowTab(TabDocuments) }, showsDocuments)
 	d.tabs[TabDossier] = exportscreen.NewTab(v.Env, id, func() { v.ShowTab(TabDossier) })

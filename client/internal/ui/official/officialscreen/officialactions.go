@@ -208,25 +208,29 @@ func (v *document) afterSaving(f func()) {
 func (v *document) beforeSubmitting(f func()) {
 	v.Minutes.SaveTexts(v.meetingID)
 	submit := func() { v.afterSaving(f) }
-	warnings := func() (out []string) {
-		for _, w := range v.warnings {
-			out = append(out, i18n.T(w.Key, w.List))
-		}
-		return out
+	help := ""
+	for _, w := range v.warnings {
+		help = i18n.Join("\n\n", help, i18n.T(w.Key, w.List))
 	}
 
 	switch {
 	case len(v.warnings) == 0 && len(v.view.Problems) == 0:
 		submit()
 	case v.Shell.HasDesk():
-		v.Shell.Go(route.Review{Meeting: v.meetingID, Ref: v.ref, Warnings: warnings, OnSubmit: submit})
+		v.openReview(submit)
 	default:
 		v.Shell.Confirm(widget.Confirmation{
 			Title:    i18n.T("issuing.check_first"),
-			HelpText: i18n.Join("\n\n", warnings()...),
+			HelpText: help,
 			YesLabel: i18n.T("issuing.submit_anyway"),
 		}, submit)
 	}
+}
+
+// openReview lists the document's problems and warnings. onSubmit may be nil.
+func (v *document) openReview(onSubmit func()) {
+	warnings := func() []officialdocs.Warning { return v.warnings }
+	v.Shell.Go(route.Review{Meeting: v.meetingID, Ref: v.ref, Warnings: warnings, OnSubmit: onSubmit})
 }
 
 func (v *document) submit() {

@@ -267,9 +267,10 @@ func TestLateRollCallIsPointedOutUntilItIsCorrected(t *testing.T) {
 				r.T.Errorf("the members have come: %t; the window shows %q", haveCome, w.Texts())
 			}
 
-			for _, person := range lateMembers {
-				correction := meeting.CorrectAttendance{Sitting: 1, Person: person, As: attendance.Present, Reason: "Điểm danh muộn"}
-				r.Do(apptest.Secretary, correction)
+			if haveCome {
+				r.Do(apptest.Secretary, meeting.CorrectAttendance{Sitting: 1, Person: apptest.Member, As: attendance.Absent})
+				press(w, "record_review.title", "record_review.present_from_start")
+				w.Back()
 			}
 			w.ExpectNoText(warning)
 		})

@@ -281,7 +281,7 @@ func (t *tab) menu() (out []widget.MenuItem) {
 		out = append(out, doc.fileActions()...)
 	}
 	if t.editor != nil && !t.isSingle && doc.ref.Type != official.Invitation {
-		out = append(out, widget.MenuItem{Icon: icons.UserCheck, Label: i18n.T("attendance.title"), Run: t.correct})
+		out = append(out, widget.MenuItem{Icon: icons.ListChecks, Label: i18n.T("record_review.title"), Run: t.review})
 	}
 	if !t.hasList() && !t.isSingle {
 		out = append(out, t.listActions()...)
@@ -290,11 +290,10 @@ func (t *tab) menu() (out []widget.MenuItem) {
 	return out
 }
 
-// correct opens the recorded attendance.
-func (t *tab) correct() {
+func (t *tab) review() {
 	if editor := t.editor; editor != nil {
 		editor.leave()
-		t.Shell.Go(route.RecordedAttendance{Meeting: t.meetingID})
+		t.doc.openReview(nil)
 	}
 }
 
@@ -325,13 +324,14 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, notice, "", nil))
 	}
 
-	if m.LacksQuorumAtOpening && !t.isSingle {
-		objects = append(objects, widget.NewBanner(
-			widget.BannerNotice,
-			i18n.T("issuing.opening_quorum"),
-			i18n.T("attendance.title"),
-			t.correct,
-		))
+	notice := ""
+	if slices.ContainsFunc(m.Problems, func(p meeting.Problem) bool { return p.Kind.BlocksSubmission() }) {
+		notice = i18n.T("issuing.needs_review")
+	} else if m.LacksQuorumAtOpening {
+		notice = i18n.T("issuing.opening_quorum")
+	}
+	if notice != "" {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, notice, i18n.T("record_review.title"), t.review))
 	}
 
 	if items := t.unconcluded(); len(items) > 0 {

@@ -121,7 +121,7 @@ func (v *attendancePage) buildFooter(unrecorded []meeting.PersonID) fyne.CanvasO
 	return pane.ButtonFooter(buttons...)
 }
 
-// markPresent records people as present throughout a sitting. If that changes the attendance at an announced vote, it asks once for the
+// markPresent records people as present from the start of a sitting. If that changes the attendance at an announced vote, it asks once for the
 // reason and the chair's consent.
 func markPresent(env shell.Env, meetingID string, sitting int, people []meeting.PersonID) {
 	err := env.Minutes.MarkPresent(meetingID, sitting, minutes.Correction{}, people...)

@@ -281,6 +281,9 @@ func (v *tab) moveTurn(id secretariat.NoteID, step int) {
 	p := others.PlacementAt(at+step, v.Minutes.Now(v.meetingID))
 	p.Speaker = v.page.Entries[at].Turn.Speaker
 	p.IsTimeUnknown = true
+	if !v.page.Entries[at].IsTimeUnknown {
+		v.Shell.ShowToast(i18n.T("proceedings.time_dropped"))
+	}
 	v.placeTurn(id, v.page.Item.ID, p)
 }
 
@@ -290,7 +293,12 @@ func (v *tab) moveTurnToItem(id secretariat.NoteID, item meeting.ItemID) {
 		return
 	}
 
-	move := func() { v.placeTurn(id, item, turn.Placement) }
+	move := func() {
+		v.placeTurn(id, item, turn.Placement)
+		if v.indexOf(id) < 0 {
+			v.Shell.ShowToastWithAction(i18n.T("proceedings.moved"), i18n.T("common.open"), func() { v.selectItem(item) })
+		}
+	}
 	if !v.page.Item.IsRestricted {
 		move()
 		return

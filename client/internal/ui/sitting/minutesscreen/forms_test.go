@@ -86,6 +86,7 @@ func TestPastMeetingOfThreeItemsTakesFewClicks(t *testing.T) {
 
 		s := r.StateOf(w.MeetingPage().MeetingID)
 		apptest.ExpectEqual(r, "the day", form.FormatDate(s.Sittings[0].Started), form.FormatDate(day))
+		apptest.ExpectEqual(r, "the time in lists", i18n.FormatTimeRange(s.Starts, s.Ends), i18n.FormatDate(day))
 		apptest.ExpectEqual(r, "the chair", s.Presiding, meeting.PersonID(apptest.Chair))
 		apptest.ExpectEqual(r, "the number of participants", len(s.People), 5)
 		apptest.ExpectEqual(r, "the review", s.Review(minutesRef), []meeting.Problem{{Kind: meeting.NoTimes, Sitting: 1}})
@@ -161,7 +162,7 @@ func TestReviewLeadsToEachRemedy(t *testing.T) {
 		apptest.ExpectEqual(r, "whether it can be submitted", w.Button(i18n.T("issuing.submit_anyway")).Enabled(), false)
 		w.CheckCurrentLayout("review")
 
-		w.Tap(i18n.T("record_review.present_throughout"))
+		w.Tap(i18n.T("record_review.present_from_start"))
 		apptest.ExpectEqual(r, "an absent speaker", slices.Contains(kinds(), meeting.AbsentSpeaker), false)
 		w.Tap(i18n.T("issuing.submit_anyway"))
 		apptest.ExpectEqual(r, "whether it was submitted", isSubmitted, true)

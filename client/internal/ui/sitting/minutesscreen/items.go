@@ -29,6 +29,9 @@ func (v *tab) itemMenu() (out []widget.MenuItem) {
 		add(icons.Plus, "proceedings.add_item", v.addItem)
 		add(icons.Clock, "proceedings.times", v.chooseSitting)
 	}
+	if v.page.CanWrite && len(v.page.Sittings) > 0 && v.page.Phase != meeting.Closed {
+		add(icons.LogOut, "proceedings.end_sitting", func() { openSittingForm(v.Env, v.meetingID, len(v.page.Sittings), true) })
+	}
 	if v.page.CanWrite && len(v.page.Sittings) > 0 {
 		add(icons.ListChecks, "record_review.title", v.openReview)
 	}

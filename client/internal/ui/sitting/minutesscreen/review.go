@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/official/officialdocs"
 	"phonghop/client/internal/feature/sitting/minutes"
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
@@ -38,7 +39,7 @@ type reviewPage struct {
 type reviewModel struct {
 	isLoaded bool
 	problems []minutes.Problem
-	warnings []string
+	warnings []officialdocs.Warning
 }
 
 func (v *reviewPage) Title() string { return i18n.T("record_review.title") }
@@ -60,8 +61,8 @@ func (v *reviewPage) Draw() fyne.CanvasObject {
 			others = append(others, v.buildProblem(group))
 		}
 	}
-	for _, text := range v.model.warnings {
-		others = append(others, widget.NewPanel(widget.NewText(text, widget.StyleBody)))
+	for _, w := range v.model.warnings {
+		others = append(others, v.buildWarning(w))
 	}
 
 	objects := slices.Concat(withHeading("record_review.must", blocking), withHeading("record_review.check", others))
@@ -89,6 +90,17 @@ func (v *reviewPage) Draw() fyne.CanvasObject {
 
 	header := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	return widget.NewTopMiddleBottomLayout(header, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), footer)
+}
+
+func (v *reviewPage) buildWarning(w officialdocs.Warning) fyne.CanvasObject {
+	column := widget.Column(6, widget.NewText(i18n.T(w.Key, w.List), widget.StyleBody))
+	if w.Conclusion != "" {
+		show := func() {
+			showInProceedings(v.Env, placeRequest{meetingID: v.route.Meeting, item: w.Conclusion, block: conclusionBlock})
+		}
+		column.Add(widget.NewWrappingRow(0, widget.NewButton(i18n.T("record_review.show"), widget.ButtonTinted, show)))
+	}
+	return widget.NewPanel(column)
 }
 
 func withHeading(key string, objects []fyne.CanvasObject) []fyne.CanvasObject {
@@ -177,7 +189,7 @@ func (v *reviewPage) remedies(group []minutes.Problem) (out []fyne.CanvasObject)
 			show("record_review.show", p.Fact.Subject)
 		}
 	case meeting.AbsentSpeaker, meeting.NoAttendance, meeting.LateByTap:
-		add("record_review.present_throughout", func() { markPresent(v.Env, meetingID, p.Sitting, people) })
+		add("record_review.present_from_start", func() { markPresent(v.Env, meetingID, p.Sitting, people) })
 		add("attendance.title", func() { v.Shell.Go(route.RecordedAttendance{Meeting: meetingID, Sitting: p.Sitting}) })
 		if p.Kind == meeting.AbsentSpeaker {
 			show("record_review.show", "")

@@ -96,10 +96,9 @@ func (d *dayFields) read(now time.Time, needsEnd bool) (x meeting.SittingRecorde
 	}
 
 	if minute, hasEnd := form.ParseTimeOfDay(d.until.Value()); hasEnd {
-		x.Ended = day.AtMinuteOfDay(minute)
-		isSameStartDay := form.FormatDate(x.Started) == form.FormatDate(d.original.Started)
-		if x.Ended.Equal(d.original.Ended.Truncate(time.Minute)) || (isSameStartDay && x.Ended.Before(x.Started) &&
-			d.until.Value() == form.FormatTimeOfDay(d.original.Ended)) { // which may be after midnight
+		x.Ended = endOfMinute(day.AtMinuteOfDay(minute), now)
+		isSameDay := form.FormatDate(x.Started) == form.FormatDate(d.original.Started)
+		if isSameDay && d.until.Value() == form.FormatTimeOfDay(d.original.Ended) { // which may be after midnight
 			x.Ended = d.original.Ended
 		}
 	}
@@ -114,6 +113,15 @@ func (d *dayFields) read(now time.Time, needsEnd bool) (x meeting.SittingRecorde
 	}
 
 	return x, true
+}
+
+// endOfMinute returns the last moment that has passed of a minute, so that a sitting includes what was written in it.
+func endOfMinute(minute, now time.Time) time.Time {
+	last := minute.Add(time.Minute - time.Second)
+	if last.After(now) && !minute.After(now) {
+		return now
+	}
+	return last
 }
 
 // chairFields say who presided: one person, and optionally those who took over, each with the time.
@@ -211,8 +219,20 @@ func openSittingForm(env shell.Env, meetingID string, number int, isEnding bool)
 	}
 
 	mayClose := number >= len(s.Sittings) && s.Phase != meeting.Closed
-	if mayClose {
-		objects = append(objects, closes.Object(i18n.T("proceedings.after_end")))
+	afterEnd := widget.Column(0, closes.Object(i18n.T("proceedings.after_end")))
+	showAfterEnd := func() {
+		afterEnd.Hidden = !mayClose || (day.start.Value() != "" && day.until.Value() == "")
+		f.Refresh()
+	}
+	showAfterEnd()
+	for _, in := range []*form.Input{day.start, day.until} {
+		onChanged := in.Field.OnChanged
+		in.Field.OnChanged = func(text string) {
+			if onChanged != nil {
+				onChanged(text)
+			}
+			showAfterEnd()
+		}
 	}
 
 	options := entryfields.Options{Evidence: env.Minutes.Entered(meetingID).Entry.Evidence, OnChanged: func() { f.Refresh() }}
@@ -243,5 +263,5 @@ func openSittingForm(env shell.Env, meetingID string, number int, isEnding bool)
 	if number > 1 {
 		title = i18n.JoinWithDots(title, i18n.T("proceedings.sitting", number))
 	}
-	f.Open(title, i18n.T("common.save"), append(objects, evidence.Object())...)
+	f.Open(title, i18n.T("common.save"), append(objects, afterEnd, evidence.Object())...)
 }

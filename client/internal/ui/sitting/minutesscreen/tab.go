@@ -40,6 +40,7 @@ const proceedingsTab = "proceedings"
 type tab struct {
 	shell.Env
 	meetingID string
+	isOnTop   func() bool
 	page      minutes.Page
 	// running is the item that was running at the last refresh. The page follows the next one, unless the user has turned elsewhere.
 	running meeting.ItemID
@@ -73,10 +74,12 @@ func showInProceedings(env shell.Env, r placeRequest) {
 }
 
 // NewTab returns the secretary's tab for the proceedings of a meeting. It also has the methods NextStep, Reminder and Close.
-func NewTab(env shell.Env, meetingID string) pane.Tab {
+// isOnTop reports whether no form or other page covers it.
+func NewTab(env shell.Env, meetingID string, isOnTop func() bool) pane.Tab {
 	v := &tab{
 		Env:            env,
 		meetingID:      meetingID,
+		isOnTop:        isOnTop,
 		tasks:          taskscreen.NewSentenceMarks(env, meetingID),
 		search:         input.NewSearchField("proceedings.search"),
 		root:           pane.NewSpaceFillingComponent(),
@@ -131,6 +134,17 @@ func (v *tab) Refresh() {
 
 	m := layoutModel{canRead: v.page.CanRead && v.editor != nil, isWide: v.Shell.FitsWidth(minWidthForSidebar), editor: v.editor}
 	v.root.RebuildIfChanged(m, func() fyne.CanvasObject { return v.build(m) })
+	if m.canRead {
+		v.Shell.Host.Lifecycle.RunOnMainThread(v.keepFocus) // a form that has just closed still has it
+	}
+}
+
+// keepFocus gives the editor the keyboard if nothing else has it, so that typing goes on after a form has closed.
+func (v *tab) keepFocus() {
+	isFree := v.Shell.Window.Canvas().Focused() == nil && v.isOnTop() && !v.Shell.IsCovered()
+	if isFree && v.page.CanWrite && !render.IsPhoneOrTablet() {
+		v.editor.Focus()
+	}
 }
 
 // mayFollowChair reports whether the page can turn to the item that the chair has begun. Once the user has written on a page, she may be
@@ -275,6 +289,10 @@ func (v *tab) buildHeading(m headingModel) fyne.CanvasObject {
 	}
 
 	objects := []fyne.CanvasObject{title}
+	if m.item.IsRestricted && m.isWide {
+		objects = append(objects, widget.NewChip(i18n.T("desk.restricted_short"), widget.ChipNeutral).WithIcon(icons.Lock))
+	}
+
 	switch {
 	case !m.isWide:
 	case m.frozen:

@@ -11,6 +11,7 @@ import (
 
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/textedit"
 	"phonghop/client/internal/ui/kit/widget"
@@ -268,6 +269,37 @@ func TestTwoVersionsOfOneTurnAreBothKept(t *testing.T) {
 		}
 		w.Tap(i18n.T("proceedings.reviewed"))
 		apptest.ExpectEqual(r, "the conflict", r.State().Secretariat[item].Notes[0].HasConflict, false)
+	})
+}
+
+func TestTypingGoesOnAfterAVoteIsRecorded(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := openTab(r)
+		clickName(w, viceName)
+		w.Type("Đề nghị")
+		recordVote(w, "Thông qua", "3", "0", "0")
+		w.Type(" biểu quyết.")
+		expectTurns(r, item, viceName+": Đề nghị biểu quyết.")
+	})
+}
+
+func TestSittingIncludesTheMinuteInWhichItEnded(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		r.Wait(10*time.Minute + 20*time.Second)
+		w := openTab(r)
+		clickName(w, viceName)
+		w.Type("Hết ý kiến.")
+
+		w.Tap(i18n.T("proceedings.times"))
+		w.ExpectNoText(i18n.T("proceedings.closes"))
+		w.Fill(i18n.T("proceedings.end"), form.FormatTimeOfDay(time.Now()))
+		w.ExpectText(i18n.T("proceedings.closes"))
+		w.Tap(i18n.T("common.save"))
+		if s := r.State(); s.Sittings[0].Ended.Before(s.Secretariat[item].Notes[0].At) {
+			r.T.Errorf("the sitting ended at %v, before its last turn", s.Sittings[0].Ended)
+		}
 	})
 }
 
