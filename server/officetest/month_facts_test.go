@@ -134,7 +134,8 @@ var (
 
 	// Four of the five raised their hands for the fee, after the one remark on it.
 	hamletQuestion = "Mỗi hộ đóng góp 200.000 đồng"
-	hamletCounts   = []int{4, 1, 0}
+	hamletCounts   = []int{38, 5, 2}
+	hamletUnnamed  = 40 // residents
 )
 
 // The Chairman asked the members for their opinion in writing. All answered on the next day.

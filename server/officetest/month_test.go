@@ -338,6 +338,7 @@ func (m *month) writeUpHamletMeeting() {
 	m.setTime(hamletWrittenUp)
 	day := meeting.SittingRecorded{
 		Sitting:       1,
+		Unnamed:       hamletUnnamed,
 		Started:       hamletDay.Add(7 * time.Hour).UTC(),
 		Ended:         hamletDay.Add(17 * time.Hour).UTC(),
 		IsTimeUnknown: true,
@@ -387,7 +388,8 @@ func (m *month) writeUpHamletMeeting() {
 	m.send(secretary, hamletID, meeting.PrepareVote{Item: "fee", Vote: "vote", Plan: plan}, meeting.RecordCount{
 		Item:      "fee",
 		VoteDated: meeting.VoteDated{Vote: "vote", Sitting: 1, At: place.Add(time.Second), IsTimeUnknown: true},
-		Tally:     poll.ManualTally{Counts: hamletCounts, Cast: len(voters), Chairman: -1},
+		Tally:     poll.ManualTally{Counts: hamletCounts, Cast: len(voters) + hamletUnnamed, Chairman: -1},
+		Unnamed:   hamletUnnamed,
 	})
 }
 

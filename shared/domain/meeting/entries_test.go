@@ -563,3 +563,48 @@ func expectRefusalCode(t *testing.T, err error, want meeting.Code) {
 		t.Errorf("got %v, want the refusal %s", err, want)
 	}
 }
+
+func TestUnnamedAttendeesVoteOnlyWhereThereAreNoMembers(t *testing.T) { // [C53] [C55]
+	w := newPastMeeting(t)
+	held := recordedSitting(1, 0, 180, chair)
+	held.Unnamed = 40
+	w.mustDo(t, secretary, held)
+
+	count := countOf(liveResultsVoteID, 30, 5)
+	count.Unnamed = 40
+	wantRefusalCode(t, w, secretary, count, meeting.Invalid)
+
+	for _, p := range w.state.People {
+		p.Member = false
+		p.Chairman = false
+		w.state.People[p.Person] = p
+	}
+	plan, _ := meeting.VoteTemplate(meeting.TemplateMajorityOfPresent)
+	plan.Question = "Mỗi hộ góp 200.000 đồng"
+	plan.Kind = meeting.Approval
+	plan.Electors = meeting.NamedElectors
+	plan.Named = []meeting.PersonID{chair, member}
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "hands", Plan: plan})
+
+	count = countOf("hands", 21, 5)
+	count.Tally.Chairman = -1
+	count.Unnamed = 41
+	wantRefusalCode(t, w, secretary, count, meeting.MoreVotersThanAttendees)
+	count.Unnamed = 40
+	w.mustDo(t, secretary, count)
+	if v, _ := w.state.Contents["alpha"].FindVote("hands"); v.Result.Base != 42 || v.Result.Verdict == poll.Passed {
+		t.Errorf("21 of 42 gives %+v", v.Result)
+	}
+
+	held.Unnamed = 30
+	wantRefusalCode(t, w, secretary, held, meeting.MoreVotersThanAttendees)
+	count.Unnamed = 30
+	wantRefusalCode(t, w, secretary, count, meeting.NeedsReason)
+	count.Reason = "Đếm lại số người dự"
+	count.ConsentOf = chair
+	w.mustDo(t, secretary, count)
+	w.mustDo(t, secretary, held)
+	if v, _ := w.state.Contents["alpha"].FindVote("hands"); v.Roll.Unnamed != 30 || v.Result.Verdict != poll.Passed {
+		t.Errorf("21 of 32 gives %+v with the roll %+v", v.Result, v.Roll)
+	}
+}

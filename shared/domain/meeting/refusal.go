@@ -64,17 +64,18 @@ const (
 
 // Refusal codes of a correction that contradicts the record of the meeting.
 const (
-	MinutesApproved     Code = "minutes_approved"     // the minutes must first get a new version
-	OutsideSitting      Code = "outside_sitting"      // the times are out of order or not within the sitting
-	PersonPresided      Code = "person_presided"      // the person presided at a time when they would be absent
-	PersonVoted         Code = "person_voted"         // the person voted at such a time, or a manual tally counted them
-	PersonSpoke         Code = "person_spoke"         // the person spoke, asked or answered at such a time
-	PersonTookNotes     Code = "person_took_notes"    // the person took notes at such a time
-	ObjectionUnanswered Code = "objection_unanswered" // a secretary must answer an objection first
-	NeedsConsent        Code = "needs_consent"        // the command must name the chair who has agreed to it
-	NeedsReview         Code = "needs_review"         // State.Review lists something that must be resolved first
-	GivenInPerson       Code = "given_in_person"      // an entry cannot replace what the person has sent themselves
-	HasProceedings      Code = "has_proceedings"      // the item has notes, a speech, a vote or a conclusion
+	MinutesApproved         Code = "minutes_approved"           // the minutes must first get a new version
+	OutsideSitting          Code = "outside_sitting"            // the times are out of order or not within the sitting
+	PersonPresided          Code = "person_presided"            // the person presided at a time when they would be absent
+	PersonVoted             Code = "person_voted"               // the person voted at such a time, or a manual tally counted them
+	PersonSpoke             Code = "person_spoke"               // the person spoke, asked or answered at such a time
+	PersonTookNotes         Code = "person_took_notes"          // the person took notes at such a time
+	ObjectionUnanswered     Code = "objection_unanswered"       // a secretary must answer an objection first
+	MoreVotersThanAttendees Code = "more_voters_than_attendees" // a count has more unnamed voters than its sitting
+	NeedsConsent            Code = "needs_consent"              // the command must name the chair who has agreed to it
+	NeedsReview             Code = "needs_review"               // State.Review lists something that must be resolved first
+	GivenInPerson           Code = "given_in_person"            // an entry cannot replace what the person has sent themselves
+	HasProceedings          Code = "has_proceedings"            // the item has notes, a speech, a vote or a conclusion
 )
 
 // Refusal codes of an approval.

@@ -29,10 +29,11 @@ type SittingRecorded struct {
 	Started time.Time `json:"started"`
 	// Ended is zero while the sitting is in progress. In a command, zero leaves the end as it is.
 	Ended time.Time `json:"ended,omitzero"`
-	// IsTimeUnknown, Chairs and Handovers are as in Sitting, where Chairs is Presided.
+	// The other fields are as in Sitting, where Chairs is Presided. Unnamed is at most poll.MaxMembers.
 	IsTimeUnknown bool        `json:"is_time_unknown,omitempty"`
 	Chairs        []PersonID  `json:"chairs"`
 	Handovers     []time.Time `json:"handovers,omitempty"`
+	Unnamed       int         `json:"unnamed,omitempty"`
 }
 
 // Kind implements Command or Body.
@@ -54,6 +55,7 @@ func (s State) RecordOfSitting(number int) SittingRecorded {
 		IsTimeUnknown: x.IsTimeUnknown,
 		Chairs:        x.Presided,
 		Handovers:     x.Handovers,
+		Unnamed:       x.Unnamed,
 	}
 }
 
@@ -78,6 +80,7 @@ func (s State) applySittingRecorded(b SittingRecorded, _ Event) State {
 	x.IsTimeUnknown = b.IsTimeUnknown
 	x.Presided = b.Chairs
 	x.Handovers = b.Handovers
+	x.Unnamed = b.Unnamed
 	if !x.Ended.IsZero() {
 		x.Ended = cmp.Or(b.Ended, x.Ended)
 	}
@@ -92,6 +95,7 @@ func (b SittingRecorded) equal(o SittingRecorded) bool {
 	return b.Started.Equal(o.Started) &&
 		b.Ended.Equal(o.Ended) &&
 		b.IsTimeUnknown == o.IsTimeUnknown &&
+		b.Unnamed == o.Unnamed &&
 		slices.Equal(b.Chairs, o.Chairs) &&
 		slices.EqualFunc(b.Handovers, o.Handovers, time.Time.Equal)
 }
@@ -153,6 +157,12 @@ func (d *decision) normalizeSitting(c SittingRecorded) (SittingRecorded, error) 
 		return c, newRefusal(NotFound, "sitting")
 	case len(c.Chairs) == 0 || len(c.Chairs) > MaxChairs || len(c.Handovers) != len(c.Chairs)-1:
 		return c, newRefusal(Invalid, "chairs")
+	case c.Unnamed < 0 || c.Unnamed > poll.MaxMembers:
+		return c, newRefusal(Invalid, "unnamed")
+	case d.state.hasVote(func(v Voting) bool {
+		return v.State == Announced && v.Roll.Unnamed > c.Unnamed && d.state.SittingOfVote(v) == c.Sitting
+	}):
+		return c, newRefusal(MoreVotersThanAttendees, "unnamed")
 	case c.Sitting <= len(all):
 		c.Ended = cmp.Or(c.Ended, all[c.Sitting-1].Ended)
 	}

@@ -19,6 +19,8 @@ type Sitting struct {
 	Presided []PersonID `json:"presided"`
 	// Handovers holds the time at which each person in Presided, except the first, took the chair.
 	Handovers []time.Time `json:"handovers,omitempty"`
+	// Unnamed counts the people who attended and are not on the list, such as the residents of a hamlet.
+	Unnamed int `json:"unnamed,omitempty"`
 	// Quorum holds the numbers of members present and required when the sitting started. Rule is the quorum rule that
 	// applied.
 	Quorum attendance.Quorum `json:"quorum,omitzero"`

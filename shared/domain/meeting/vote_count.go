@@ -16,10 +16,12 @@ type RecordCount struct {
 	Entered
 	Item ItemID `json:"item"`
 	VoteDated
-	Tally      poll.ManualTally `json:"tally"`
-	PlanDigest string           `json:"plan_digest,omitempty"` // see VotePlan.Digest
-	Reason     string           `json:"reason,omitempty"`
-	ConsentOf  PersonID         `json:"consent_of,omitempty"`
+	Tally poll.ManualTally `json:"tally"`
+	// Unnamed is how many of the sitting's unnamed attendees could vote. It is 0 in a vote that has members.
+	Unnamed    int      `json:"unnamed,omitempty"`
+	PlanDigest string   `json:"plan_digest,omitempty"` // see VotePlan.Digest
+	Reason     string   `json:"reason,omitempty"`
+	ConsentOf  PersonID `json:"consent_of,omitempty"`
 }
 
 // VoteDated gives a vote the time at which it was held. It belongs to the item's stream.
@@ -98,13 +100,28 @@ func (s State) atTimeOf(v Voting) State {
 }
 
 // RollForCount returns the roll against which RecordCount checks the counts of a vote at a time. date.Sitting must exist. An
-// announced vote keeps its seats.
+// announced vote keeps its seats and its unnamed voters.
 func (s State) RollForCount(item ItemID, v Voting, date VoteDated) poll.VoterRoll {
 	then := s.atTimeOf(date.dated(v))
 	if v.WasAnnounced() {
 		return then.withCurrentHolders(item, Voting{Plan: v.Plan, Roll: v.Roll})
 	}
 	return then.CurrentVoterRoll(item, v.Plan)
+}
+
+// rollOfCount is RollForCount with the command's unnamed voters.
+func (d *decision) rollOfCount(c RecordCount, v Voting) (poll.VoterRoll, error) {
+	roll := d.state.RollForCount(c.Item, v, c.VoteDated)
+	roll.Unnamed = c.Unnamed
+	switch {
+	case len(roll.Voters) == 0:
+		return roll, newRefusal(NotFound, "voters")
+	case c.Unnamed < 0, c.Unnamed > 0 && (len(roll.Members) > 0 || d.state.Items[c.Item].Restricted):
+		return roll, newRefusal(Invalid, "unnamed")
+	case c.Unnamed > d.state.Sittings[c.Sitting-1].Unnamed:
+		return roll, newRefusal(MoreVotersThanAttendees, "unnamed")
+	}
+	return roll, nil
 }
 
 func (d *decision) recordCount(c RecordCount) error {
@@ -169,9 +186,9 @@ func (d *decision) countAndAnnounce(c RecordCount, v Voting) error {
 		}
 	}
 
-	v.Roll = d.state.RollForCount(c.Item, v, c.VoteDated)
-	if len(v.Roll.Voters) == 0 {
-		return newRefusal(NotFound, "voters")
+	var err error
+	if v.Roll, err = d.rollOfCount(c, v); err != nil {
+		return err
 	}
 
 	result, err := resultOfManualTally(v.Plan.Poll, v.Roll, c.Tally)
@@ -191,7 +208,11 @@ func (d *decision) countAndAnnounce(c RecordCount, v Voting) error {
 }
 
 func (d *decision) recountAnnounced(c RecordCount, v Voting) error {
-	roll := d.state.RollForCount(c.Item, v, c.VoteDated)
+	roll, err := d.rollOfCount(c, v)
+	if err != nil {
+		return err
+	}
+
 	result, err := resultOfManualTally(v.Plan.Poll, roll, c.Tally)
 	if err != nil || (result.Equal(v.Result) && slices.Equal(roll.Present(), v.Roll.Present())) {
 		return err

@@ -190,7 +190,7 @@ func (d *decision) correctResult(item ItemID, v Voting, roll poll.VoterRoll, tal
 	}
 
 	e := VoteCorrected{Vote: v.ID, Result: result, Reason: reason}
-	if !slices.Equal(roll.Present(), v.Roll.Present()) {
+	if !slices.Equal(roll.Present(), v.Roll.Present()) || roll.Unnamed != v.Roll.Unnamed {
 		e.Roll = roll
 	}
 	if !result.Equal(v.Result) || len(e.Roll.Voters) > 0 {

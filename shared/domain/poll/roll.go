@@ -24,6 +24,8 @@ type VoterRoll struct {
 	Chairman PersonID `json:"chairman,omitempty"`
 	// InWriting marks a vote outside a sitting. Nobody is absent from it, and its quorum consists of answers.
 	InWriting bool `json:"in_writing,omitempty"`
+	// Unnamed counts further voters, who are present, are no members, and have no seat. Only a manual count can include them.
+	Unnamed int `json:"unnamed,omitempty"`
 }
 
 // Recusal records that a person does not vote on an item, for example because of a conflict of interest.
@@ -123,12 +125,15 @@ func (r VoterRoll) People() []PersonID {
 // HasSameBase reports whether two rolls differ at most in who holds the seats.
 func (r VoterRoll) HasSameBase(q VoterRoll) bool {
 	return slices.Equal(r.Members, q.Members) && slices.Equal(r.Voters, q.Voters) && slices.Equal(r.Recused, q.Recused) &&
-		r.Chairman == q.Chairman
+		r.Chairman == q.Chairman && r.Unnamed == q.Unnamed
 }
 
-// CountVotersPresent returns the number of Voters whose seat is held.
+// CountVoters returns the number of Voters and of unnamed voters.
+func (r VoterRoll) CountVoters() int { return len(r.Voters) + r.Unnamed }
+
+// CountVotersPresent returns the number of Voters whose seat is held, and of unnamed voters.
 func (r VoterRoll) CountVotersPresent() int {
-	return len(r.Voters) - intersectionSize(r.Voters, r.Absent)
+	return r.CountVoters() - intersectionSize(r.Voters, r.Absent)
 }
 
 // CountMembersPresent returns the number of Members whose seat is held.
@@ -137,7 +142,7 @@ func (r VoterRoll) CountMembersPresent() int {
 }
 
 func (r VoterRoll) countNonMembers() int {
-	return len(r.Voters) - intersectionSize(r.Voters, r.Members)
+	return r.CountVoters() - intersectionSize(r.Voters, r.Members)
 }
 
 // total returns the number from which a majority is computed. It includes voters who are not members, so the ballots
@@ -147,7 +152,7 @@ func (r VoterRoll) total(base MajorityBase, ballots int) int {
 	case OfMembers:
 		return len(r.Members) + r.countNonMembers()
 	case OfPresent:
-		return len(r.Present())
+		return len(r.Present()) + r.Unnamed
 	case OfBallotsCast:
 		return ballots
 	}

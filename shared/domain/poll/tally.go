@@ -285,7 +285,7 @@ func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 		Rule:       p.Rule,
 		Members:    len(roll.Members),
 		Present:    roll.CountMembersPresent(),
-		Voters:     len(roll.Voters),
+		Voters:     roll.CountVoters(),
 		NonMembers: roll.countNonMembers(),
 		Options:    make([]OptionResult, len(p.Options)),
 	}

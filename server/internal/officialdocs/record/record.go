@@ -56,6 +56,8 @@ type Sitting struct {
 	Started, Ended time.Time
 	// IsTimeUnknown is true if only the day of Started and Ended may be stated.
 	IsTimeUnknown bool
+	// Unnamed counts those who attended and are not among Attendees.
+	Unnamed int
 	// Breaks is the total length of the breaks that are over.
 	Breaks time.Duration
 	// Chairs are the people who presided, in order; there is at least one. A person who took the chair back is listed

@@ -85,6 +85,7 @@ func (h *sittingHistory) setMembership(who meeting.PersonID, isMember bool, at t
 func (h *sittingHistory) finish(number int, stored meeting.Sitting, attended map[meeting.PersonID]meeting.Attendance) Sitting {
 	out := Sitting{Number: number, Place: h.atEnd.Place, Started: stored.Started, Ended: stored.Ended, Breaks: h.breaks}
 	out.IsTimeUnknown = stored.IsTimeUnknown
+	out.Unnamed = stored.Unnamed
 	if h.atEnd.Starts.After(h.atStart.ArrivalDeadline()) { // it was rescheduled meanwhile, so a new place is for the next sitting
 		out.Place = h.atStart.Place
 	}

@@ -318,7 +318,7 @@ func (c meetingContext) vote(item meeting.ItemID, v meeting.Voting) *Vote {
 		IsSecret:   v.Plan.Poll.Mode == poll.Secret,
 		IsSending:  c.HasPendingVoteCommand(item, v.ID),
 		VotedCount: c.Voted(item, v).Len(),
-		VoterCount: len(v.Roll.Voters),
+		VoterCount: v.Roll.CountVoters(),
 	}
 	if v.State == meeting.Announced && !out.IsSending {
 		out.Verdict = v.Result.Verdict

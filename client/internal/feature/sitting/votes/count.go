@@ -20,6 +20,8 @@ type Count struct {
 	// Date needs no Vote. Its sitting must exist.
 	Date    meeting.VoteDated
 	Entered meeting.Entered
+	// Unnamed is how many attendees without a name could vote.
+	Unnamed int
 }
 
 // RecordedTally returns the form for the figures of a count.
@@ -30,11 +32,32 @@ func (svc *Service) RecordedTally(count Count) (ManualTallyView, error) {
 		return ManualTallyView{}, err
 	}
 
-	view := c.buildTallyView(count.VoteRef, v, c.State.RollForCount(count.Item, v, count.Date))
+	roll := c.State.RollForCount(count.Item, v, count.Date)
+	roll.Unnamed = count.Unnamed
+	if count.Unnamed > c.State.Sittings[count.Date.Sitting-1].Unnamed {
+		return ManualTallyView{}, device.NewError(meeting.MoreVotersThanAttendees)
+	}
+
+	view := c.buildTallyView(count.VoteRef, v, roll)
 	if view.PresentCount == 0 {
 		return view, device.NewError("nobody_present")
 	}
 	return view, nil
+}
+
+// UnnamedVoters proposes Count.Unnamed: that of an announced vote, and for a new one all unnamed attendees of the sitting. isPossible is
+// false unless the meeting has no members, and the item is not restricted.
+func (svc *Service) UnnamedVoters(count Count) (n int, isPossible bool) {
+	c := svc.currentContext(count.Meeting)
+	isPossible = !c.hasMembers() && !c.State.Items[count.Item].Restricted
+	if v, exists := c.findVote(count.VoteRef); exists || !isPossible {
+		return v.Roll.Unnamed, isPossible
+	}
+	return c.State.Sittings[count.Date.Sitting-1].Unnamed, true
+}
+
+func (c meetingContext) hasMembers() bool {
+	return slices.ContainsFunc(c.Participants(), func(p meeting.Participant) bool { return p.Member })
 }
 
 // voteOfCount returns the prepared vote, or else a new one. In a meeting without members, that is decided by those who are present.
@@ -48,7 +71,7 @@ func (c meetingContext) voteOfCount(count Count) (meeting.Voting, error) {
 	}
 
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
-	if !slices.ContainsFunc(c.Participants(), func(p meeting.Participant) bool { return p.Member }) {
+	if !c.hasMembers() {
 		plan, _ = meeting.VoteTemplate(meeting.TemplateMajorityOfPresent)
 		plan.Electors = meeting.NamedElectors
 		attended := c.State.AttendanceAt(count.Date.Sitting)
@@ -70,6 +93,7 @@ func (svc *Service) RecordCount(count Count, view ManualTallyView, tally poll.Ma
 		Item:       count.Item,
 		VoteDated:  count.Date,
 		Tally:      tally,
+		Unnamed:    count.Unnamed,
 		PlanDigest: view.PlanDigest,
 		Reason:     reason,
 		ConsentOf:  chair,

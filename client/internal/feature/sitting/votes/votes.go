@@ -138,7 +138,7 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 		Threshold:          c.InTerms(v.Plan.DescribeRequiredVotes(c.voterRollOf(item, v))),
 		State:              v.State,
 		VotedCount:         c.Voted(item, v).Len(),
-		VoterCount:         len(v.Roll.Voters),
+		VoterCount:         v.Roll.CountVoters(),
 		ReminderCount:      v.Reminded,
 		CancelReason:       v.Reason,
 		BallotListCheck:    rec.PublishedListCheck,

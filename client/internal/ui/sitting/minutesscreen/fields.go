@@ -3,6 +3,8 @@
 package minutesscreen
 
 import (
+	"cmp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -14,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
 )
 
@@ -37,6 +40,22 @@ func submitField(env shell.Env, field *input.TextField, submit func(string) erro
 
 	env.Shell.ScheduleUpdate()
 	return true
+}
+
+// parseHeadCount reads a number of people. An empty text is 0. errorText is "" if the text is valid.
+func parseHeadCount(typed string) (n int, errorText string) {
+	n, err := strconv.Atoi(cmp.Or(strings.TrimSpace(typed), "0"))
+	if err != nil || n < 0 || n > poll.MaxMembers {
+		return 0, i18n.T("vote.figures.range", poll.MaxMembers)
+	}
+	return n, ""
+}
+
+func formatHeadCount(n int) string {
+	if n == 0 {
+		return ""
+	}
+	return strconv.Itoa(n)
 }
 
 // askForPerson adds somebody who is not on the meeting's list, with or without an account, as present.

@@ -59,6 +59,7 @@ func TestPastMeetingOfThreeItemsTakesFewClicks(t *testing.T) {
 		fill("proceedings.date", form.FormatDate(day))
 		fill("proceedings.chair", "do khac tuong")
 		fill("past.attendees", "1. Ông Lò Văn Pản, Trưởng thôn\n2. Bà Vi Thị Sen\n3. Lê Thu Hà\n4. Lò Văn Pản")
+		fill("proceedings.unnamed", "40")
 		fill("past.items", "1. Làm đường\n2. Nước sạch\n3. Quỹ thôn")
 		uitest.SaveScreenshot(t, "past-meeting", w.Canvas)
 		click(func() { w.Tap(i18n.T("desk.step_record")) })
@@ -72,7 +73,7 @@ func TestPastMeetingOfThreeItemsTakesFewClicks(t *testing.T) {
 			mention(w, "sen")
 			w.Type("Nhất trí.")
 			if i == 2 {
-				click(func() { recordVote(w, "Thu mỗi hộ 50.000 đồng", "3", "1", "0") })
+				click(func() { recordVote(w, "Thu mỗi hộ 50.000 đồng", "41", "1", "2") })
 			}
 			click(func() { w.Tap(i18n.T("conclusion.title")) })
 			w.Type("Thống nhất.")

@@ -66,7 +66,7 @@ func openPastMeetingForm(env shell.Env) {
 	objects := slices.Concat(
 		[]fyne.CanvasObject{f.title.Object()},
 		f.day.objects(),
-		[]fyne.CanvasObject{f.place.Object(), f.chair.Object(), f.attendees, f.items},
+		[]fyne.CanvasObject{f.place.Object(), f.chair.Object(), f.attendees, f.day.addUnnamedInput(), f.items},
 	)
 	if len(f.bodies) > 1 {
 		objects = append(objects, f.body)

@@ -43,6 +43,7 @@ type dayFields struct {
 	form               *form.Form
 	original           meeting.SittingRecorded
 	date, start, until *form.Input
+	unnamed            *form.Input // nil until addUnnamedInput
 }
 
 func addDayFields(f *form.Form, x meeting.SittingRecorded) *dayFields {
@@ -61,6 +62,16 @@ func addDayFields(f *form.Form, x meeting.SittingRecorded) *dayFields {
 	return d
 }
 
+// addUnnamedInput adds the field for the number of attendees who are not on the list, and returns it.
+func (d *dayFields) addUnnamedInput() fyne.CanvasObject {
+	d.unnamed = d.form.AddInput(i18n.T("proceedings.unnamed"), "", formatHeadCount(d.original.Unnamed), false, maxTimeRunes)
+	d.unnamed.Validate = func(typed string) string {
+		_, errorText := parseHeadCount(typed)
+		return errorText
+	}
+	return d.unnamed.Object()
+}
+
 func (d *dayFields) objects() []fyne.CanvasObject {
 	return []fyne.CanvasObject{
 		d.date.Object(),
@@ -76,13 +87,16 @@ func (d *dayFields) read(now time.Time, needsEnd bool) (x meeting.SittingRecorde
 		return x, false
 	}
 
+	unnamed, _ := parseHeadCount(d.unnamed.Value()) // the form has validated it
 	day, _ := form.ParseDate(d.date.Value(), now)
 	midnight := day.AtMinuteOfDay(0)
 	switch {
 	case midnight.After(now):
 		return refuse(d.date, "entry.in_future")
 	case d.start.Value() == "" && d.until.Value() == "":
-		return minutes.SittingOnDay(midnight, now), true
+		x = minutes.SittingOnDay(midnight, now)
+		x.Unnamed = unnamed
+		return x, true
 	case d.start.Value() == "":
 		return refuse(d.start, "proceedings.both_times")
 	case d.until.Value() == "" && (needsEnd || form.FormatDate(midnight) != form.FormatDate(now)):
@@ -90,6 +104,7 @@ func (d *dayFields) read(now time.Time, needsEnd bool) (x meeting.SittingRecorde
 	}
 
 	minute, _ := form.ParseTimeOfDay(d.start.Value())
+	x.Unnamed = unnamed
 	x.Started = day.AtMinuteOfDay(minute)
 	if x.Started.Equal(d.original.Started.Truncate(time.Minute)) {
 		x.Started = d.original.Started
@@ -211,7 +226,7 @@ func openSittingForm(env shell.Env, meetingID string, number int, isEnding bool)
 		chairs.add("")
 		f.Refresh()
 	})
-	objects := append(day.objects(), chairs.rows, widget.NewWrappingRow(0, handover))
+	objects := append(day.objects(), chairs.rows, widget.NewWrappingRow(0, handover), day.addUnnamedInput())
 
 	closes := form.NewOptionGroup(false, []string{i18n.T("proceedings.closes"), i18n.T("proceedings.continues")}, 0)
 	if !isEnding && needsEnd { // it was adjourned

@@ -89,6 +89,14 @@ func (v *tab) askForCount(e minutes.Entry) {
 		first = widget.NewText(e.Vote.Question, widget.StyleBody)
 	}
 
+	objects := append([]fyne.CanvasObject{first}, moment.objects()...)
+	count.Date.Sitting = moment.sitting
+	unnamed := input.NewTextField(i18n.T("proceedings.unnamed_voters"), "")
+	if n, isPossible := v.Votes.UnnamedVoters(count); isPossible {
+		unnamed.SetText(formatHeadCount(n))
+		objects = append(objects, unnamed)
+	}
+
 	next := func(text string) error {
 		count.Question = text
 		view, err := v.Votes.RecordedTally(count)
@@ -101,9 +109,14 @@ func (v *tab) askForCount(e minutes.Entry) {
 	v.Shell.ShowForm(shell.FormDialog{
 		Title:       i18n.T("proceedings.record_vote"),
 		SubmitLabel: i18n.T("vote.figures.enter"),
-		Objects:     append([]fyne.CanvasObject{first}, moment.objects()...),
+		Objects:     objects,
 		Submit: func() bool {
 			p, valid := moment.read(v.Minutes.Now(v.meetingID))
+			n, errorText := parseHeadCount(unnamed.Text())
+			unnamed.SetError(errorText)
+			valid = valid && errorText == ""
+
+			count.Unnamed = n
 			count.Date = meeting.VoteDated{Sitting: moment.sitting, At: p.At, IsTimeUnknown: p.IsTimeUnknown}
 			if e.Vote == nil {
 				return valid && submitField(v.Env, question, next)
