@@ -10,6 +10,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // A server that is restored from a backup loses everything that it confirmed after the backup. The user's notes may
@@ -57,11 +58,17 @@ func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscripti
 }
 
 // commandsToRestoreLostNotes returns commands that re-create the notes that the user took as secretary and the server
-// no longer has.
+// no longer has, or has with an earlier text.
 func (r *Replica) commandsToRestoreLostNotes(item meeting.ItemID, before, after secretariat.State) (out []meeting.Command) {
 	for _, n := range before.Notes {
-		if _, there := after.Note(n.ID); !there && n.By == r.options.Person {
-			out = append(out, meeting.TakeNote{Item: item, Note: n.ID, At: n.At, Text: n.Text})
+		if old, there := after.Note(n.ID); (!there || old.Text != n.Text) && n.By == r.options.Person {
+			out = append(out, meeting.WriteNote{
+				Item:      item,
+				Note:      n.ID,
+				Placement: meeting.PlacementOf(n),
+				Text:      n.Text,
+				Replaces:  text.BaseOf(old.Text),
+			})
 		}
 	}
 	return out
@@ -111,7 +118,7 @@ func (r *Replica) MeetingTitle(meetingID string) string {
 }
 
 // TakeCommandsToResubmit removes and returns, in order, up to n commands that re-create notes lost by the server. The
-// caller must submit a meeting.TakeNote command on the meeting's stream, and every other command on the private notes
+// caller must submit a meeting.WriteNote command on the meeting's stream, and every other command on the private notes
 // stream.
 func (r *Replica) TakeCommandsToResubmit(meetingID string, n int) []meeting.Command {
 	f, ok := r.meetings[meetingID]

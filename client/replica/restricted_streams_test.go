@@ -140,7 +140,7 @@ func TestNotesAreResubmittedToRestoredServer(t *testing.T) { // [R9]
 	c.receive(snapshotMessage("secretariat/m1/i1", "x", 0, records.State{}))
 
 	all := c.TakeCommandsToResubmit("m1", 10)
-	if len(all) != 1 || all[0].(meeting.TakeNote).Note != "a" || !strings.Contains(all[0].(meeting.TakeNote).Text, "Một") {
+	if len(all) != 1 || all[0].(meeting.WriteNote).Note != "a" || !strings.Contains(all[0].(meeting.WriteNote).Text, "Một") {
 		t.Errorf("wished once more: %+v", all)
 	}
 }

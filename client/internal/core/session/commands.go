@@ -113,7 +113,7 @@ func (s *Session) resendLostNotes(e *followUpActions) {
 		stream := protocol.PrivateStream(id)
 		for _, c := range all {
 			to := stream
-			if _, ofDesk := c.(meeting.TakeNote); ofDesk {
+			if _, ofDesk := c.(meeting.WriteNote); ofDesk {
 				to = protocol.MeetingStream(id)
 			}
 			if err := s.enqueueCommand(e, id, to, c); err != nil {

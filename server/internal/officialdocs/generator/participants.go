@@ -66,7 +66,8 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 	}
 
 	if item, _ := s.Meeting.Item(s.Item); sitting.Unnamed > 0 && !item.Restricted {
-		out.Blocks = append(out.Blocks, decree30.Paragraph(fmt.Sprintf("Ngoài những người có tên, có %d người khác dự họp.", sitting.Unnamed)))
+		sentence := fmt.Sprintf("Ngoài những người có tên, có %d người khác dự họp.", sitting.Unnamed)
+		out.Blocks = append(out.Blocks, decree30.Paragraph(sentence))
 	}
 
 	return out

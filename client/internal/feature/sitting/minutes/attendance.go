@@ -239,18 +239,27 @@ func isSamePerson(typed, p meeting.Participant) bool {
 	return typed.Person == p.Person || (isNamesake && hasSamePosition)
 }
 
-// AddAttendee adds a person to a meeting as a guest, unless they take part, and records them as present at the latest sitting. It
-// returns the person's ID in the meeting.
-func (svc *Service) AddAttendee(meetingID string, p meeting.Participant) (meeting.PersonID, error) {
+// AddAttendee adds a person to a meeting as a guest, unless they take part, and records them as present at the sitting with a 1-based
+// number, if that exists. With wasUnnamed, the sitting has one unnamed attendee less. It returns the person's ID in the meeting.
+func (svc *Service) AddAttendee(meetingID string, sitting int, p meeting.Participant, wasUnnamed bool) (meeting.PersonID, error) {
 	c := svc.currentContext(meetingID)
 	people := c.Participants()
 	if at := slices.IndexFunc(people, func(other meeting.Participant) bool { return isSamePerson(p, other) }); at >= 0 {
 		return people[at].Person, nil
 	}
 
+	hasSitting := sitting >= 1 && sitting <= len(c.State.Sittings)
+	if hasSitting && wasUnnamed {
+		x := c.State.RecordOfSitting(sitting)
+		x.Unnamed--
+		if err := svc.device.Submit(meetingID, meeting.RecordSitting{Entered: c.entered(), SittingRecorded: x}); err != nil {
+			return "", err
+		}
+	}
+
 	p.WholeMeetingGuest = true
-	if err := svc.device.Submit(meetingID, meeting.SetParticipant{Participant: p}); err != nil || len(c.State.Sittings) == 0 {
+	if err := svc.device.Submit(meetingID, meeting.SetParticipant{Participant: p}); err != nil || !hasSitting {
 		return p.Person, err
 	}
-	return p.Person, svc.MarkPresent(meetingID, len(c.State.Sittings), Correction{}, p.Person)
+	return p.Person, svc.MarkPresent(meetingID, sitting, Correction{}, p.Person)
 }

@@ -116,6 +116,13 @@ type Conclusion struct {
 	Err                     error // as in Turn
 }
 
+// StrandedText is the unsent text of a turn, or of a conclusion if Note is "".
+type StrandedText struct {
+	Item meeting.ItemID
+	Note secretariat.NoteID
+	Text string
+}
+
 // Page is the view model of the proceedings of one item.
 type Page struct {
 	// CanRead is true for a secretary of a published meeting. CanWrite is false once the item's minutes are approved.
@@ -133,6 +140,8 @@ type Page struct {
 	NumberInMinutes, ReporterName string
 	Entries                       []Entry
 	Conclusion                    Conclusion
+	// Stranded has the texts on this device whose item was removed or hidden, so that the user can copy them.
+	Stranded []StrandedText
 	// NeedsAmendedText means that a vote on the item waits for the secretary to upload the amended draft.
 	NeedsAmendedText bool
 
@@ -241,6 +250,12 @@ func (svc *Service) Page(meetingID string, item meeting.ItemID) Page {
 	}
 
 	unsent := svc.unsent(meetingID)
+	for _, t := range unsent.Texts {
+		if t.err != nil && !slices.ContainsFunc(out.Items, func(i Item) bool { return i.ID == t.Item }) {
+			out.Stranded = append(out.Stranded, StrandedText{Item: t.Item, Note: t.Note, Text: t.Text})
+		}
+	}
+
 	out.Entries = c.entries(item, unsent)
 	out.IsSaving = unsent.hasText() || c.Status().PendingCommands > 0
 	out.IsOffline = c.View.ConnState.IsDisconnected()

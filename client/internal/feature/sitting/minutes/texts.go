@@ -28,7 +28,9 @@ type unsentText struct {
 }
 
 // isEmpty reports whether the text is a turn that was begun, or a correction that was announced, and nothing more.
-func (t *unsentText) isEmpty() bool { return text.BaseOf(t.Text) == "" && t.Replaces == "" }
+func (t *unsentText) isEmpty() bool {
+	return text.BaseOf(t.Text) == t.Replaces && (t.Replaces == "" || t.Reason != "")
+}
 
 // unsentTexts holds the unsent texts of one meeting.
 type unsentTexts struct {
@@ -122,7 +124,7 @@ func (svc *Service) send(meetingID string, u *unsentTexts) {
 	}
 
 	for _, t := range slices.Clone(u.Texts) {
-		if t.isEmpty() || (t.Reason != "" && text.BaseOf(t.Text) == t.Replaces) {
+		if t.isEmpty() {
 			continue
 		}
 		if t.err = svc.device.Submit(meetingID, t.command(c.entered())); t.err == nil {

@@ -57,13 +57,14 @@ func (svc *Service) PutTurn(meetingID string, item meeting.ItemID, turn Turn) {
 	svc.typed(meetingID, unsentText{Item: item, Note: turn.ID, Placement: turn.Placement}, "", turn.Text)
 }
 
-// DropEmptyTurns forgets the turns that were begun and have no text, except one.
+// DropEmptyTurns forgets the turns that were begun and have no text, except one. If except is "", it also forgets a
+// correction that was announced and not made.
 func (svc *Service) DropEmptyTurns(meetingID string, except secretariat.NoteID) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 
 	u := svc.unsent(meetingID)
-	u.Texts = slices.DeleteFunc(u.Texts, func(t *unsentText) bool { return t.isEmpty() && t.Note != except })
+	u.Texts = slices.DeleteFunc(u.Texts, func(t *unsentText) bool { return t.isEmpty() && (except == "" || (t.Note != "" && t.Note != except)) })
 }
 
 // PlaceTurn gives a turn of the item from to another speaker, time or item.

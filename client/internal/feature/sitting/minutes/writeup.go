@@ -220,7 +220,7 @@ func (svc *Service) ProposedSitting(meetingID string, number int) meeting.Sittin
 
 	for _, data := range s.Secretariat {
 		for _, n := range data.Notes {
-			isAfterLast := number == 1 || n.At.After(s.Sittings[number-2].Ended)
+			isAfterLast := len(s.Sittings) == 0 || n.At.After(s.Sittings[len(s.Sittings)-1].Ended)
 			if isAfterLast && org.DateOf(n.At) == org.DateOf(c.Now) && n.At.Before(x.Started) {
 				x.Started = n.At
 			}

@@ -17,7 +17,7 @@ type Count struct {
 	// VoteRef has no Vote if nobody has prepared one. It then is a show of hands on Question.
 	agenda.VoteRef
 	Question string
-	// Date needs no Vote. Its sitting must exist.
+	// Date needs no Vote.
 	Date    meeting.VoteDated
 	Entered meeting.Entered
 	// Unnamed is how many attendees without a name could vote.
@@ -50,7 +50,7 @@ func (svc *Service) RecordedTally(count Count) (ManualTallyView, error) {
 func (svc *Service) UnnamedVoters(count Count) (n int, isPossible bool) {
 	c := svc.currentContext(count.Meeting)
 	isPossible = !c.hasMembers() && !c.State.Items[count.Item].Restricted
-	if v, exists := c.findVote(count.VoteRef); exists || !isPossible {
+	if v, exists := c.findVote(count.VoteRef); exists || !isPossible || count.Date.Sitting < 1 {
 		return v.Roll.Unnamed, isPossible
 	}
 	return c.State.Sittings[count.Date.Sitting-1].Unnamed, true
@@ -62,6 +62,9 @@ func (c meetingContext) hasMembers() bool {
 
 // voteOfCount returns the prepared vote, or else a new one. In a meeting without members, that is decided by those who are present.
 func (c meetingContext) voteOfCount(count Count) (meeting.Voting, error) {
+	if count.Date.Sitting < 1 || count.Date.Sitting > len(c.State.Sittings) { // the opening was taken back
+		return meeting.Voting{}, device.NewError(meeting.NotFound)
+	}
 	if count.Vote != "" {
 		v, exists := c.findVote(count.VoteRef)
 		if !exists {
@@ -103,15 +106,18 @@ func (svc *Service) RecordCount(count Count, view ManualTallyView, tally poll.Ma
 		return svc.device.Submit(count.Meeting, c)
 	}
 
-	v, _ := svc.currentContext(count.Meeting).voteOfCount(count)
+	v, err := svc.currentContext(count.Meeting).voteOfCount(count)
+	if err != nil {
+		return err
+	}
+
 	c.Vote = meeting.VoteID(uuid.NewString())
 	c.PlanDigest = "" // the server tidies the question
 	if err := svc.device.Submit(count.Meeting, meeting.PrepareVote{Item: count.Item, Vote: c.Vote, Plan: v.Plan}); err != nil {
 		return err
 	}
 
-	err := svc.device.Submit(count.Meeting, c)
-	if err != nil {
+	if err = svc.device.Submit(count.Meeting, c); err != nil {
 		_ = svc.device.Submit(count.Meeting, meeting.RemoveVote{Item: count.Item, Vote: c.Vote}) // otherwise the review lists it
 	}
 	return err

@@ -110,7 +110,7 @@ func (v *attendancePage) buildFooter(unrecorded []meeting.PersonID) fyne.CanvasO
 	}
 
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("proceedings.add_person"), widget.ButtonTinted, func() {
-		askForPerson(v.Env, v.meetingID, "", func(meeting.PersonID) { v.Shell.Refresh() })
+		askForPerson(v.Env, v.meetingID, v.model.sitting, "", func(meeting.PersonID) { v.Shell.Refresh() })
 	}).WithIcon(icons.Plus)}
 
 	if len(unrecorded) > 0 {
@@ -121,8 +121,8 @@ func (v *attendancePage) buildFooter(unrecorded []meeting.PersonID) fyne.CanvasO
 	return pane.ButtonFooter(buttons...)
 }
 
-// markPresent records people as present from the start of a sitting. If that changes the attendance at an announced vote, it asks once for the
-// reason and the chair's consent.
+// markPresent records people as present from the start of a sitting. If that changes the attendance at an announced vote, it asks once
+// for the reason and the chair's consent.
 func markPresent(env shell.Env, meetingID string, sitting int, people []meeting.PersonID) {
 	err := env.Minutes.MarkPresent(meetingID, sitting, minutes.Correction{}, people...)
 	if device.ErrorCode(err) != string(meeting.NeedsReason) {

@@ -64,6 +64,13 @@ func (v *tab) blocks() (out []textedit.Block) {
 		out = append(out, b)
 	}
 
+	for _, t := range v.page.Stranded {
+		block := textedit.Block{ID: "stranded/" + string(t.Item) + "/" + string(t.Note), Text: t.Text, IsReadOnly: true}
+		add(block, t, func(p *blockParts) {
+			p.header = v.buildRefusal(t.Item, t.Note, block.ID, i18n.T("proceedings.item_gone"))
+		})
+	}
+
 	for _, e := range v.page.Entries {
 		switch {
 		case e.Turn != nil:
@@ -188,12 +195,7 @@ func (v *tab) buildTextProblem(note secretariat.NoteID, m textProblem) fyne.Canv
 	item := v.page.Item.ID
 	switch {
 	case m.errorText != "":
-		return widget.NewBanner(widget.BannerError, i18n.T("proceedings.refused", m.errorText), i18n.T("proceedings.discard"), func() {
-			input.CopyText(v.shownText[cmp.Or(string(note), conclusionBlock)])
-			v.Minutes.DiscardText(v.meetingID, item, note)
-			v.Shell.ShowToast(i18n.T("proceedings.discarded"))
-			v.reload()
-		})
+		return v.buildRefusal(item, note, cmp.Or(string(note), conclusionBlock), m.errorText)
 	case m.hasConflict:
 		return widget.NewBanner(widget.BannerNotice, i18n.T("proceedings.conflict"), i18n.T("proceedings.reviewed"), func() {
 			v.Shell.ShowCommandResult(v.Minutes.MarkReviewed(v.meetingID, item, note))
@@ -202,6 +204,16 @@ func (v *tab) buildTextProblem(note secretariat.NoteID, m textProblem) fyne.Canv
 	}
 
 	return nil
+}
+
+// buildRefusal says why the text of a block cannot be saved, and offers to copy and discard it.
+func (v *tab) buildRefusal(item meeting.ItemID, note secretariat.NoteID, block, why string) fyne.CanvasObject {
+	return widget.NewBanner(widget.BannerError, i18n.T("proceedings.refused", why), i18n.T("proceedings.discard"), func() {
+		input.CopyText(v.shownText[block])
+		v.Minutes.DiscardText(v.meetingID, item, note)
+		v.reload()
+		v.Shell.ShowToast(i18n.T("proceedings.discarded"))
+	})
 }
 
 func (v *tab) markSpeakerPresent(id secretariat.NoteID) {

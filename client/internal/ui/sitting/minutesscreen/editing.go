@@ -244,8 +244,8 @@ func (v *tab) deleteTurn(id secretariat.NoteID) (minutes.Turn, bool) {
 	}
 
 	err := v.Minutes.RemoveTurn(v.meetingID, v.page.Item.ID, turn)
-	v.Shell.ShowCommandResult(err)
 	v.reload()
+	v.Shell.ShowCommandResult(err)
 	return turn, err == nil
 }
 
@@ -322,8 +322,8 @@ func (v *tab) placeTurn(id secretariat.NoteID, to meeting.ItemID, p meeting.Plac
 		}
 
 		err := v.Minutes.PlaceTurn(v.meetingID, from, turn, to, p)
-		v.Shell.ShowCommandResult(err)
 		v.reload()
+		v.Shell.ShowCommandResult(err)
 		if v.editor.Cursor().Block != string(id) {
 			v.moveCursorTo(string(id))
 		}

@@ -58,11 +58,18 @@ func formatHeadCount(n int) string {
 	return strconv.Itoa(n)
 }
 
-// askForPerson adds somebody who is not on the meeting's list, with or without an account, as present.
-func askForPerson(env shell.Env, meetingID, typed string, onAdded func(meeting.PersonID)) {
+// askForPerson adds somebody who is not on the meeting's list, with or without an account, as present at a sitting.
+func askForPerson(env shell.Env, meetingID string, sitting int, typed string, onAdded func(meeting.PersonID)) {
 	field := input.NewTextField(i18n.T("proceedings.person"), "")
 	field.SetHelp(i18n.T("proceedings.person_help"))
 	field.SetTextAndMoveToEnd(typed)
+
+	objects := []fyne.CanvasObject{field}
+	wasUnnamed := form.NewOptionGroup(true, []string{i18n.T("proceedings.was_unnamed")})
+	if all := env.Minutes.State(meetingID).Sittings; sitting >= 1 && sitting <= len(all) && all[sitting-1].Unnamed > 0 {
+		wasUnnamed.Set(0, true)
+		objects = append(objects, wasUnnamed.Buttons[0])
+	}
 
 	add := func(line string) error {
 		names := env.Minutes.ParseNames(line)
@@ -73,7 +80,7 @@ func askForPerson(env shell.Env, meetingID, typed string, onAdded func(meeting.P
 			return device.NewError("ambiguous_name")
 		}
 
-		who, err := env.Minutes.AddAttendee(meetingID, names[0].Participant)
+		who, err := env.Minutes.AddAttendee(meetingID, sitting, names[0].Participant, wasUnnamed.Selected[0])
 		if err == nil {
 			env.Shell.Host.Lifecycle.RunOnMainThread(func() { onAdded(who) }) // once the dialog has given the focus back
 		}
@@ -83,9 +90,18 @@ func askForPerson(env shell.Env, meetingID, typed string, onAdded func(meeting.P
 	env.Shell.ShowForm(shell.FormDialog{
 		Title:       i18n.T("proceedings.add_person"),
 		SubmitLabel: i18n.T("common.add"),
-		Objects:     []fyne.CanvasObject{field},
+		Objects:     objects,
 		Submit:      func() bool { return submitField(env, field, add) },
 	})
+}
+
+// askForSpeaker is askForPerson for the sitting of the turn at the cursor, or else the last one.
+func (v *tab) askForSpeaker(typed string, onAdded func(meeting.PersonID)) {
+	sitting := len(v.page.Sittings)
+	if turn, ok := v.turnAtCursor(); ok && !v.page.IsLive() {
+		sitting = turn.Sitting
+	}
+	askForPerson(v.Env, v.meetingID, sitting, typed, onAdded)
 }
 
 // timeNear returns the time of day in a text on the day of a reference time. An unchanged text keeps the seconds of original. The result

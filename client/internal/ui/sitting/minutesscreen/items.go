@@ -30,7 +30,8 @@ func (v *tab) itemMenu() (out []widget.MenuItem) {
 		add(icons.Clock, "proceedings.times", v.chooseSitting)
 	}
 	if v.page.CanWrite && len(v.page.Sittings) > 0 && v.page.Phase != meeting.Closed {
-		add(icons.LogOut, "proceedings.end_sitting", func() { openSittingForm(v.Env, v.meetingID, len(v.page.Sittings), true) })
+		last := len(v.page.Sittings)
+		add(icons.LogOut, "proceedings.end_sitting", func() { openSittingForm(v.Env, v.meetingID, last, true) })
 	}
 	if v.page.CanWrite && len(v.page.Sittings) > 0 {
 		add(icons.ListChecks, "record_review.title", v.openReview)

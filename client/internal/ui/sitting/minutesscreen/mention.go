@@ -91,7 +91,7 @@ func (v *tab) mentionOptions(query string) (out []mentionOption) {
 	}
 
 	out = append(out, text.FilterByName(actions, query, func(o mentionOption) string { return o.label })...)
-	add := func() { askForPerson(v.Env, v.meetingID, query, v.chooseSpeaker) }
+	add := func() { v.askForSpeaker(query, v.chooseSpeaker) }
 	other := mentionOption{label: i18n.T("proceedings.other_person"), run: add}
 	return append(out[:min(len(out), maxMentionOptions)], other)
 }

@@ -143,7 +143,7 @@ func (v *tab) buildSpeakerList(m speakerListModel) fyne.CanvasObject {
 	}
 
 	if m.canWrite {
-		add := func() { askForPerson(v.Env, v.meetingID, v.search.Text(), v.chooseSpeaker) }
+		add := func() { v.askForSpeaker(v.search.Text(), v.chooseSpeaker) }
 		list.Add(quietRow(i18n.T("proceedings.other_person"), add))
 	}
 	return list
@@ -173,7 +173,7 @@ func (v *tab) chooseSearchedSpeaker() {
 	case len(found) == 1:
 		v.chooseSpeaker(found[0].ID)
 	case len(found) == 0:
-		askForPerson(v.Env, v.meetingID, query, v.chooseSpeaker)
+		v.askForSpeaker(query, v.chooseSpeaker)
 	}
 }
 
@@ -184,7 +184,7 @@ func (v *tab) speakerPicker(onPicked func(meeting.PersonID)) input.Menu {
 		if i < len(people) {
 			onPicked(people[i].ID)
 		} else {
-			askForPerson(v.Env, v.meetingID, "", onPicked)
+			v.askForSpeaker("", onPicked)
 		}
 	}}
 

@@ -101,7 +101,10 @@ func NewTab(env shell.Env, meetingID string, isOnTop func() bool) pane.Tab {
 func (v *tab) Object() fyne.CanvasObject { return v.root.Object() }
 
 // Close sends what the user has typed.
-func (v *tab) Close() { v.Minutes.SaveTexts(v.meetingID) }
+func (v *tab) Close() {
+	v.Minutes.SaveTexts(v.meetingID)
+	v.Minutes.DropEmptyTurns(v.meetingID, "")
+}
 
 type layoutModel struct {
 	canRead, isWide bool
@@ -130,7 +133,7 @@ func (v *tab) Refresh() {
 	}
 
 	v.running = running
-	v.reload()
+	v.reloadKeepingCursor()
 
 	m := layoutModel{canRead: v.page.CanRead && v.editor != nil, isWide: v.Shell.FitsWidth(minWidthForSidebar), editor: v.editor}
 	v.root.RebuildIfChanged(m, func() fyne.CanvasObject { return v.build(m) })
@@ -193,6 +196,7 @@ func (v *tab) reload() {
 	item := v.page.Item.ID
 	v.page = v.Minutes.Page(v.meetingID, item)
 	if v.editor == nil || !v.page.CanRead {
+		v.page.Item.ID = item
 		return
 	}
 	if v.page.Item.ID != item { // it was removed, or hidden from the user
@@ -200,10 +204,16 @@ func (v *tab) reload() {
 		return
 	}
 
-	wasInFirstTurn := v.editor.Cursor().Block == string(v.firstTurn)
-	isDropped := v.updateFirstTurn()
+	cursorBlock := v.editor.Cursor().Block
+	mentionText := v.shownText[v.mention.start.Block]
+	isChanged := v.updateFirstTurn()
 	v.editor.SetBlocks(v.blocks())
-	if turns := v.turns(); isDropped && wasInFirstTurn {
+
+	if v.shownText[v.mention.start.Block] != mentionText { // by somebody else
+		v.closeMention()
+	}
+	if _, exists := v.shownText[cursorBlock]; isChanged && !exists && len(v.turns()) > 0 {
+		turns := v.turns()
 		v.editor.SetCursor(v.endOf(string(turns[len(turns)-1].ID)))
 	}
 
@@ -212,9 +222,29 @@ func (v *tab) reload() {
 	v.refreshFooter()
 }
 
-// updateFirstTurn gives a page without turns an empty one to type in. It reports whether it has dropped that turn, because others have
-// arrived while it was unused.
-func (v *tab) updateFirstTurn() (isDropped bool) {
+// reloadKeepingCursor is reload for changes that the user has not just made. If the turn in which she writes is gone, an empty one takes
+// its place, so that her next words do not join another person's.
+func (v *tab) reloadKeepingCursor() {
+	editor := v.editor
+	if editor == nil {
+		v.reload()
+		return
+	}
+
+	turn, isWriting := v.turnAtCursor()
+	isWriting = isWriting && editor.HasFocus() && turn.ID != v.firstTurn
+	v.reload()
+
+	current, _ := v.turnAtCursor()
+	if isWriting && editor == v.editor && v.page.CanWrite && v.indexOf(turn.ID) < 0 && (v.firstTurn == "" || current.ID != v.firstTurn) {
+		turn.Speaker = ""
+		v.putTurn(minutes.NewTurn(turn.Placement))
+	}
+}
+
+// updateFirstTurn gives a page without turns an empty one to type in. It drops that turn if others arrive while it is unused, and
+// reports whether it has done either.
+func (v *tab) updateFirstTurn() (isChanged bool) {
 	item := v.page.Item.ID
 	turn, exists := v.page.Turn(v.firstTurn)
 	switch count := len(v.turns()); {
@@ -227,13 +257,12 @@ func (v *tab) updateFirstTurn() (isDropped bool) {
 		return false
 	case exists && count > 1:
 		v.Minutes.DiscardText(v.meetingID, item, turn.ID)
-		isDropped = true
 	default:
 		return false
 	}
 
 	v.page = v.Minutes.Page(v.meetingID, item)
-	return isDropped
+	return true
 }
 
 func (v *tab) build(m layoutModel) fyne.CanvasObject {

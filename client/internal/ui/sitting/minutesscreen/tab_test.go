@@ -303,6 +303,59 @@ func TestSittingIncludesTheMinuteInWhichItEnded(t *testing.T) {
 	})
 }
 
+func TestBackspaceOnAnEmptyPageLeavesTheCursorInATurn(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := openTab(r)
+		w.PressKey(fyne.KeyBackspace)
+		w.Type("Ý kiến.")
+		expectTurns(r, item, ": Ý kiến.")
+	})
+}
+
+func TestWordsNeverJoinAnotherSpeakerWhenTheirTurnIsRemoved(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := openTab(r)
+		clickName(w, viceName)
+		w.Type("Một.")
+		clickName(w, memberName)
+		w.Type("Hai. @ng")
+		r.Wait(timeToSave)
+
+		note := r.State().Secretariat[item].Notes[1]
+		r.Do(apptest.Secretary, meeting.RemoveNote{Item: item, Note: note.ID, Replaces: text.BaseOf(note.Text)})
+		w.PressKey(fyne.KeyReturn) // the list of names was open
+		w.Type("Ba.")
+		expectTurns(r, item, viceName+": Một.", ": Ba.")
+	})
+}
+
+func TestCorrectionThatIsNotMadeLeavesTheConclusionApproved(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		r.Do(apptest.Chair, meeting.RecordConclusion{Item: item, Text: "Thống nhất."}, meeting.ApproveConclusion{Item: item, Number: 1})
+		w := openTab(r)
+		announce := func() {
+			w.Tap(i18n.T("proceedings.correct"))
+			w.Type("Ghi nhầm")
+			w.PressKey(fyne.KeyReturn)
+			r.Wait(timeToSave)
+		}
+
+		announce()
+		w.ExpectText(i18n.T("proceedings.saved"))
+		clickName(w, "2. "+r.State().ItemDetails(item).Title)
+		w.ExpectText(i18n.T("conclusion.approved"))
+
+		announce()
+		w.Type(" Giao Sở Tài chính.")
+		r.Wait(timeToSave)
+		conclusion, _ := r.State().Contents[item].Conclusion()
+		apptest.ExpectEqual(r, "the conclusion", conclusion.Text, "Thống nhất. Giao Sở Tài chính.")
+	})
+}
+
 func TestTurnIsMovedToAnotherItem(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
