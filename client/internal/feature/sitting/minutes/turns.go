@@ -64,7 +64,9 @@ func (svc *Service) DropEmptyTurns(meetingID string, except secretariat.NoteID) 
 	defer svc.mu.Unlock()
 
 	u := svc.unsent(meetingID)
-	u.Texts = slices.DeleteFunc(u.Texts, func(t *unsentText) bool { return t.isEmpty() && (except == "" || (t.Note != "" && t.Note != except)) })
+	u.Texts = slices.DeleteFunc(u.Texts, func(t *unsentText) bool {
+		return t.isEmpty() && (except == "" || (t.Note != "" && t.Note != except))
+	})
 }
 
 // PlaceTurn gives a turn of the item from to another speaker, time or item.
