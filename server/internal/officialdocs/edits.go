@@ -210,10 +210,8 @@ func (s *Service) applyEdit(doc requestedDraft, edits passageEdits, change proto
 		return nil, errNotFound
 	case !change.Undo && !old.EditedAt.IsZero() && old.Text == body && old.OriginalGeneratedText == reviewed:
 		return edits, nil // already applied
-	case decree30.PassageKind(p.Style).IsRecorded():
+	case isClosedToEdit(p, old, change.Undo, body):
 		return nil, invalid("id")
-	case p.Conclusion != "" && !change.Undo && (old.EditedAt.IsZero() || old.Text != body):
-		return nil, invalid("id") // the conclusion itself is changed instead; an edit of 0.1.0 can only be kept or undone
 	case change.ETag != p.ETag:
 		return nil, refuse(meeting.ChangedSinceRead, "passage")
 	case p.Style == string(decree30.KindTable) && !change.Undo && body != "":
@@ -231,6 +229,13 @@ func (s *Service) applyEdit(doc requestedDraft, edits passageEdits, change proto
 	}
 
 	return next, nil
+}
+
+// isClosedToEdit reports whether a passage states a record or a conclusion, which is changed at its source instead. An edit of a
+// conclusion that was made in 0.1.0 can only be kept or undone.
+func isClosedToEdit(p protocol.Passage, old passageEdit, isUndo bool, body string) bool {
+	isNewText := !isUndo && (old.EditedAt.IsZero() || old.Text != body)
+	return decree30.PassageKind(p.Style).IsRecorded() || (p.Conclusion != "" && isNewText)
 }
 
 // splitEditsByVisibility splits a document's manual edits into the edits that the caller may see and the edits that are

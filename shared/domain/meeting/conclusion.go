@@ -170,7 +170,7 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 
 	body, ok := text.CleanParagraphs(c.Text, 0, MaxConclusion)
 	switch {
-	case !d.state.People[d.actor.Person].HasRole(Secretary) && !d.state.MayChair(d.actor.Person):
+	case !d.mayWriteConclusion():
 		return newRefusal(NotAllowed, c.Kind())
 	case len(d.state.Sittings) == 0:
 		return newRefusal(BadState, string(d.state.Phase))
@@ -201,13 +201,21 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 	next.Correction = next.Reason != "" || (last.Text != "" && isAfterwards && !c.Autosaved)
 
 	after, _ := content.applyConclusion(Event{By: d.actor.Person, At: d.now, Body: next})
-	size, err := json.Marshal(after.Conclusions)
-	if err != nil || len(after.Conclusions) > MaxConclusions || len(size) > MaxConclusionsSize {
+	if !after.hasRoomForConclusions() {
 		return newRefusal(TooMany, "conclusions")
 	}
 
 	d.emit(c.Item, next)
 	return nil
+}
+
+func (d *decision) mayWriteConclusion() bool {
+	return d.state.People[d.actor.Person].HasRole(Secretary) || d.state.MayChair(d.actor.Person)
+}
+
+func (c Content) hasRoomForConclusions() bool {
+	size, err := json.Marshal(c.Conclusions)
+	return err == nil && len(c.Conclusions) <= MaxConclusions && len(size) <= MaxConclusionsSize
 }
 
 // reasonOfRevision returns the reason of the revision that follows last. A correction keeps its reason until it is approved.

@@ -160,14 +160,17 @@ func (d *decision) answerConsultation(c AnswerConsultation) error {
 		return nil
 	}
 
+	d.castBallotsOfAnswer(who, answer.Ballots, isEntered)
+	return nil
+}
+
+func (d *decision) castBallotsOfAnswer(who PersonID, ballots []poll.Ballot, isEntered bool) {
 	for n, v := range d.state.ConsultationQuestions() {
 		if !v.Voted.Has(who) || v.Entered.Has(who) != isEntered {
 			d.emit(ConsultationItem, VoterParticipated{v.ID, who})
 		}
-		d.emitTo(SealedStream(ConsultationItem), BallotSealed{Vote: v.ID, Person: who, Ballot: answer.Ballots[n]})
+		d.emitTo(SealedStream(ConsultationItem), BallotSealed{Vote: v.ID, Person: who, Ballot: ballots[n]})
 	}
-
-	return nil
 }
 
 // earlierAnswer returns a member's stored answer from the stream that the actor's device also has.

@@ -197,6 +197,21 @@ func (d *decision) factOf(e Event) enteredFact {
 		if e.Stream.Kind == StreamSecretariat {
 			return about(secretariat.FactAnswer, answerSubject(b.Answer), b.Answer.Person)
 		}
+	default:
+		return d.factForChair(e)
+	}
+
+	return enteredFact{}
+}
+
+// factForChair is factOf for the events that state an act of a chair.
+func (d *decision) factForChair(e Event) enteredFact {
+	about := func(fact secretariat.Fact, subject string, people ...PersonID) enteredFact {
+		return enteredFact{item: e.Item, fact: fact, subject: subject, people: people}
+	}
+
+	s := d.state
+	switch b := e.Body.(type) {
 	case SittingStarted:
 		return about(secretariat.FactSitting, strconv.Itoa(len(s.Sittings)+1), b.Presiding)
 	case SittingRecorded:

@@ -172,10 +172,9 @@ func (s State) ItemOutcome(id ItemID) Outcome {
 	case Withdrawn:
 		return WasWithdrawn
 	case Done:
-		isFormality := item.Kind == ItemOther // such as the opening words, which may take less than a minute
-		if !item.WasEndedAutomatically || isFormality || hasConclusion || s.wasTreated(id) {
+		if !s.wasOpenedByMistake(id) {
 			return Finished
-		} // otherwise it was opened by mistake
+		}
 	case Running:
 		return Unfinished
 	case Waiting, Suspended:
@@ -194,6 +193,13 @@ func (s State) ItemOutcome(id ItemID) Outcome {
 	}
 
 	return out
+}
+
+// wasOpenedByMistake reports whether an item that is done was only passed on the way to another one.
+func (s State) wasOpenedByMistake(id ItemID) bool {
+	item := s.Items[id]
+	isFormality := item.Kind == ItemOther // such as the opening words, which may take less than a minute
+	return item.WasEndedAutomatically && !isFormality && !s.Contents[id].HasConclusion() && !s.wasTreated(id)
 }
 
 // outcomeOfSubItems returns NotOpened if the item has no sub-items.

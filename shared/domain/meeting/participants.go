@@ -106,6 +106,12 @@ var (
 	})
 )
 
+// takesIDOfAccount reports whether a person without an account would get the ID of somebody who has or had one.
+func (d *decision) takesIDOfAccount(p Participant) bool {
+	was, known := d.state.Person(p.Person)
+	return p.HasNoAccount && ((known && !was.HasNoAccount) || d.actor.RemovedFromRoster[p.Person])
+}
+
 func (d *decision) setParticipant(c SetParticipant) error {
 	p, err := c.Participant.normalize()
 	if err != nil {
@@ -116,7 +122,7 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	if exists && old.equal(p) {
 		return nil
 	}
-	if was, known := d.state.Person(p.Person); p.HasNoAccount && ((known && !was.HasNoAccount) || d.actor.RemovedFromRoster[p.Person]) {
+	if d.takesIDOfAccount(p) {
 		return newRefusal(IDAlreadyUsed, "person")
 	}
 	if !exists && len(d.state.People) >= MaxParticipants {

@@ -122,15 +122,15 @@ func (s State) reviewSittings(restricted ItemID) (out []Problem) {
 }
 
 func (s State) reviewItem(id ItemID) (out []Problem) {
-	add := func(kind ProblemKind, subject string) {
-		out = append(out, Problem{Kind: kind, Item: id, Subject: subject})
+	add := func(kind ProblemKind) {
+		out = append(out, Problem{Kind: kind, Item: id})
 	}
 	item := s.Items[id]
 	content := s.Contents[id]
 	conclusion, _ := content.Conclusion()
 	isDraft := conclusion.Text != "" && conclusion.ApprovedAt.IsZero()
 	if isDraft && conclusion.HasConflict {
-		add(TextConflict, "")
+		add(TextConflict)
 	}
 
 	hasResult := slices.ContainsFunc(content.Votes, Voting.WasAnnounced) || s.Contents[item.Parent].HasConclusion()
@@ -138,24 +138,29 @@ func (s State) reviewItem(id ItemID) (out []Problem) {
 	switch outcome := s.ItemOutcome(id); {
 	case len(s.SubItems(id)) > 0:
 	case outcome == NotOpened:
-		add(ItemNotConsidered, "")
+		add(ItemNotConsidered)
 	case outcome == Unfinished:
-		add(ItemUnfinished, "")
+		add(ItemUnfinished)
 	case outcome == Finished && conclusion.Text == "" && !hasResult && item.Kind.NeedsPreparation():
-		add(NoConclusion, "")
+		add(NoConclusion)
 	case isDraft && item.State == Waiting && !s.wasTreated(id) && !wasAddedAfterwards:
-		add(OnlyConclusion, "")
+		add(OnlyConclusion)
 	}
 
+	return append(out, s.reviewVotes(id)...)
+}
+
+func (s State) reviewVotes(id ItemID) (out []Problem) {
+	content := s.Contents[id]
 	for _, v := range content.Votes {
 		switch {
 		case v.Plan.InAdvance:
 		case v.isUnopened() && s.WasConsidered(id) && !content.MatterOf(v).IsSettled():
-			add(VoteNotCounted, string(v.ID))
+			out = append(out, Problem{Kind: VoteNotCounted, Item: id, Subject: string(v.ID)})
 		case v.State == Announced && v.Cause == ClosedByManualTally:
 			then := s.atTimeOf(v).withCurrentHolders(id, Voting{Plan: v.Plan, Roll: v.Roll})
 			if !slices.Equal(then.Present(), v.Roll.Present()) {
-				add(RollDiffers, string(v.ID))
+				out = append(out, Problem{Kind: RollDiffers, Item: id, Subject: string(v.ID)})
 			}
 		}
 	}

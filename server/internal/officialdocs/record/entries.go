@@ -60,6 +60,13 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 		})
 	}
 
+	out := append(b.entriesOfHistory(history, notes, item, sittings), loose...)
+	slices.SortStableFunc(out, func(a, b Entry) int { return a.position().Compare(b.position()) })
+	return withUnansweredLast(out)
+}
+
+// entriesOfHistory returns the entries for what was tapped. notes has the texts for each event of history.
+func (b *meetingRecordBuilder) entriesOfHistory(history []itemEvent, notes [][]string, item meeting.ItemID, sittings []Sitting) []Entry {
 	var out []Entry
 	for i, e := range history {
 		entry := Entry{At: e.at, Sitting: e.sitting, Change: e.change}
@@ -82,9 +89,7 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 		}
 	}
 
-	out = append(out, loose...)
-	slices.SortStableFunc(out, func(a, b Entry) int { return a.position().Compare(b.position()) })
-	return withUnansweredLast(out)
+	return out
 }
 
 // speechesOfStatedNotes returns, by note, the index of the speech in an item's history that the note records.
@@ -171,12 +176,7 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 		return nil
 	}
 
-	out := &Vote{Voting: b.withStatedTime(v), Matter: content.MatterOf(v)}
-	out.Matter.Deciding = slices.Clone(out.Matter.Deciding)
-	for i, round := range out.Matter.Deciding {
-		out.Matter.Deciding[i] = b.withStatedTime(round)
-	}
-
+	out := &Vote{Voting: b.withStatedTime(v), Matter: b.withStatedTimes(content.MatterOf(v))}
 	if !v.WasAnnounced() || v.Plan.InAdvance || e.sitting == 0 {
 		return out
 	}
@@ -190,18 +190,7 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 	corrections := b.sittings[e.sitting-1].corrections
 	out.CountsStandIns = len(v.Roll.StandIns) > 0
 	if v.Sitting > 0 { // it was counted against the recorded attendance
-		date := meeting.VoteDated{Sitting: v.Sitting, At: v.Opened, IsTimeUnknown: v.IsTimeUnknown}
-		counted := v.Roll.Present()
-		present := b.state.RollForCount(item, v, date).Present()
-		for _, who := range v.Roll.People() {
-			switch wasCounted := slices.Contains(counted, who); {
-			case wasCounted == slices.Contains(present, who):
-			case wasCounted:
-				out.FoundAbsent = append(out.FoundAbsent, people[who])
-			default:
-				out.FoundPresent = append(out.FoundPresent, people[who])
-			}
-		}
+		b.compareRollWithAttendance(out, item, v, people)
 		return out
 	}
 
@@ -221,6 +210,36 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 	}
 
 	return out
+}
+
+// withStatedTimes applies withStatedTime to the rounds that decide a matter.
+func (b *meetingRecordBuilder) withStatedTimes(m meeting.Matter) meeting.Matter {
+	m.Deciding = slices.Clone(m.Deciding)
+	for i, round := range m.Deciding {
+		m.Deciding[i] = b.withStatedTime(round)
+	}
+	return m
+}
+
+// compareRollWithAttendance names those whom the recorded attendance no longer has as the count had them.
+func (b *meetingRecordBuilder) compareRollWithAttendance(
+	out *Vote,
+	item meeting.ItemID,
+	v meeting.Voting,
+	people map[meeting.PersonID]Person,
+) {
+	date := meeting.VoteDated{Sitting: v.Sitting, At: v.Opened, IsTimeUnknown: v.IsTimeUnknown}
+	counted := v.Roll.Present()
+	present := b.state.RollForCount(item, v, date).Present()
+	for _, who := range v.Roll.People() {
+		switch wasCounted := slices.Contains(counted, who); {
+		case wasCounted == slices.Contains(present, who):
+		case wasCounted:
+			out.FoundAbsent = append(out.FoundAbsent, people[who])
+		default:
+			out.FoundPresent = append(out.FoundPresent, people[who])
+		}
+	}
 }
 
 // withStatedTime returns a vote as documents state it. If its time is not known, it has the opening of its sitting, for the date.

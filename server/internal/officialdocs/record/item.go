@@ -70,13 +70,7 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	next := itemEvent{at: e.At, sitting: b.currentSittingNumber()}
 	switch body := e.Body.(type) {
 	case meeting.ItemStateSet:
-		if b.isWriteUp(e) {
-			next.sitting = len(b.sittings)
-			b.item(body.ID).writeUpState(body.State, next)
-		} else {
-			b.item(body.ID).setState(body.State, next)
-		}
-		b.item(body.ID).trackStop(body.State, next)
+		b.trackItemState(e, body, next)
 	case meeting.ItemReasonSet:
 		if all := b.item(e.Item).entries; len(all) > 0 && all[len(all)-1].change != nil {
 			all[len(all)-1].change.Reason = body.Reason
@@ -98,10 +92,7 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	case meeting.QuestionAsked:
 		b.placeQuestion(e.Item, body.Question, next)
 	case meeting.QuestionStateSet:
-		if body.State == floor.CalledForAnswer ||
-			(body.State == floor.Answered && !b.isQuestionInPlace(e.Item, body.Question, next.sitting)) {
-			b.placeQuestion(e.Item, body.Question, next)
-		}
+		b.trackQuestionState(e, body, next)
 	case meeting.ConclusionApproved:
 		b.trackRunningItem(e)
 		b.item(e.Item).concludedBy = Person{}
@@ -127,6 +118,23 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	}
 
 	b.trackRunningItem(e)
+}
+
+func (b *meetingRecordBuilder) trackQuestionState(e meeting.Event, body meeting.QuestionStateSet, next itemEvent) {
+	if body.State == floor.CalledForAnswer ||
+		(body.State == floor.Answered && !b.isQuestionInPlace(e.Item, body.Question, next.sitting)) {
+		b.placeQuestion(e.Item, body.Question, next)
+	}
+}
+
+func (b *meetingRecordBuilder) trackItemState(e meeting.Event, body meeting.ItemStateSet, next itemEvent) {
+	if b.isWriteUp(e) {
+		next.sitting = len(b.sittings)
+		b.item(body.ID).writeUpState(body.State, next)
+	} else {
+		b.item(body.ID).setState(body.State, next)
+	}
+	b.item(body.ID).trackStop(body.State, next)
 }
 
 // isWriteUp reports whether an event is a secretary's statement about a sitting that is over.
@@ -410,16 +418,7 @@ func (b *meetingRecordBuilder) addUntappedFacts(id meeting.ItemID, entries []Ent
 		return
 	}
 
-	number := h.sittingNumbers[len(h.sittingNumbers)-1]
-	openedAt, wasOpened := h.openedAtBySitting[number]
-	if !wasOpened || b.sittings[number-1].wereChairsCorrected {
-		x := s.Sittings[number-1]
-		h.chair = x.ChairAt(cmp.Or(last.At, openedAt))
-		h.concludedBy = Person{}
-		if len(x.Presided) > 1 && openedAt.IsZero() && s.ItemTakenAt(id).IsZero() {
-			h.chair = "" // it may have been any of them
-		}
-	}
+	b.addRecordedChair(id, last.At)
 
 	reporter := s.ItemDetails(id).Reporter
 	if slices.ContainsFunc(entries, func(e Entry) bool { return e.Speech != nil && e.Speech.Speaker.Person == reporter }) {
@@ -429,6 +428,23 @@ func (b *meetingRecordBuilder) addUntappedFacts(id meeting.ItemID, entries []Ent
 	for who := range s.People {
 		if (!wasTapped || who == h.chair) && (s.MaySeeItem(who, id) || slices.Contains(s.Items[id].Audience, who)) {
 			h.audience[who] = true
+		}
+	}
+}
+
+// addRecordedChair takes the chair of an item from the record of its last sitting, unless a tap that still stands names one.
+// lastAt is the time of the item's last entry, or zero.
+func (b *meetingRecordBuilder) addRecordedChair(id meeting.ItemID, lastAt time.Time) {
+	h := b.item(id)
+	s := b.state
+	number := h.sittingNumbers[len(h.sittingNumbers)-1]
+	openedAt, wasOpened := h.openedAtBySitting[number]
+	if !wasOpened || b.sittings[number-1].wereChairsCorrected {
+		x := s.Sittings[number-1]
+		h.chair = x.ChairAt(cmp.Or(lastAt, openedAt))
+		h.concludedBy = Person{}
+		if len(x.Presided) > 1 && openedAt.IsZero() && s.ItemTakenAt(id).IsZero() {
+			h.chair = "" // it may have been any of them
 		}
 	}
 }

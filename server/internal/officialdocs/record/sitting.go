@@ -51,10 +51,6 @@ func newSittingHistory(s meeting.State) *sittingHistory {
 	return h
 }
 
-func (h *sittingHistory) started() time.Time {
-	return h.atStart.Sittings[len(h.atStart.Sittings)-1].Started
-}
-
 func (h *sittingHistory) endBreak(at time.Time) {
 	if !h.pausedAt.IsZero() {
 		h.breaks += at.Sub(h.pausedAt)
@@ -165,6 +161,12 @@ func (h *sittingHistory) attendee(p Person, attended meeting.Attendance) Attende
 		return a
 	}
 
+	h.explainAbsence(&a, p)
+	return a
+}
+
+// explainAbsence adds what a person who did not attend has replied, and their excuse.
+func (h *sittingHistory) explainAbsence(a *Attendee, p Person) {
 	reply := h.atEnd.InvitationAnswerOf(p.Person)
 	later := h.stateWithLatestReplies.InvitationAnswerOf(p.Person)
 	if later.Reply == meeting.Absent || later.Reply == meeting.SendsSubstitute {
@@ -181,8 +183,6 @@ func (h *sittingHistory) attendee(p Person, attended meeting.Attendance) Attende
 	if reply.Reply == meeting.SendsSubstitute && isForThisSitting && h.atEnd.StandIns()[p.Person].Person == "" {
 		a.NamedStandIn = Person{Name: reply.Name, Position: reply.Position}
 	}
-
-	return a
 }
 
 // countMembersPresentAtOpening counts again how many members were present at the opening. The quorum stored with the

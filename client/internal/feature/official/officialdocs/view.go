@@ -312,14 +312,8 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.AdoptedVersion = adopted.Number
 	out.Issuing = c.State.OfficialIssuing(ref, c.View.Roster, org.DateOf(c.Now))
 
-	isEditor := out.Viewer.IsSecretary || out.Viewer.IsChair
-	if isEditor && !v.IsFrozen() && out.IsGenerated {
-		out.OpenConclusions = openConclusions(c, ref)
-		out.LacksQuorumAtOpening = reachedQuorumLate(c.State, ref)
-	}
-
-	if out.Viewer.IsSecretary && !v.IsFrozen() {
-		out.Problems = c.State.Review(ref)
+	if !v.IsFrozen() {
+		out.fillOpenPoints(c)
 	}
 
 	out.fillWarnings(c, v)
@@ -335,6 +329,19 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
 
 	return out
+}
+
+// fillOpenPoints adds what can still be resolved in a document that is not approved.
+func (v *View) fillOpenPoints(c agenda.MeetingContext) {
+	isEditor := v.Viewer.IsSecretary || v.Viewer.IsChair
+	if isEditor && v.IsGenerated {
+		v.OpenConclusions = openConclusions(c, v.Ref)
+		v.LacksQuorumAtOpening = reachedQuorumLate(c.State, v.Ref)
+	}
+
+	if v.Viewer.IsSecretary {
+		v.Problems = c.State.Review(v.Ref)
+	}
 }
 
 func (v *View) fillApproval(c agenda.MeetingContext, version official.Version) {

@@ -137,21 +137,26 @@ func (v *Page) deskStep() pane.Step {
 		}
 		return v.proceedingsStep("")
 	default:
-		step := v.desk.NextStep()
-		t, ok := v.desk.tabs[TabDocuments].(stepProvider)
-		offersSigning := m.Phase == meeting.Published && (step.Run != nil || v.tab == TabDocuments)
-		if ok && offersSigning {
-			if signing := t.NextStep(); signing.Run != nil || (signing.Missing != "" && v.tab == TabDocuments) {
-				return signing // issuing the invitation also sends it
-			}
-		}
-
-		if step.Run == nil {
-			step = v.proceedingsStep(step.Missing)
-		}
-
-		return step
+		return v.stepBeforeSitting()
 	}
+}
+
+// stepBeforeSitting returns the step of the invitation, or else leads to the proceedings.
+func (v *Page) stepBeforeSitting() pane.Step {
+	step := v.desk.NextStep()
+	t, ok := v.desk.tabs[TabDocuments].(stepProvider)
+	offersSigning := v.view.Phase == meeting.Published && (step.Run != nil || v.tab == TabDocuments)
+	if ok && offersSigning {
+		if signing := t.NextStep(); signing.Run != nil || (signing.Missing != "" && v.tab == TabDocuments) {
+			return signing // issuing the invitation also sends it
+		}
+	}
+
+	if step.Run == nil {
+		step = v.proceedingsStep(step.Missing)
+	}
+
+	return step
 }
 
 // stepAfterClosing returns the step of the documents or of the dossier, with a reminder of what the user may have forgotten.

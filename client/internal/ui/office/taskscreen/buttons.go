@@ -82,11 +82,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 
 	if r.State == task.Submitted {
 		files = r.Result.Files
-		title := i18n.T("task.judge", v.authorName(r.Result.By))
-		if r.HasEnteredResult() {
-			title = i18n.T("task.entered_for", v.authorName(r.Result.By), r.Assignee.Name)
-		}
-		panel(title, i18n.Join("\n", enteredResultText(r.Result), r.Result.Text),
+		panel(v.resultTitle(), i18n.Join("\n", enteredResultText(r.Result), r.Result.Text),
 			taskAction{
 				labelTranslationKey: "task.confirm",
 				icon:                icons.Check,
@@ -151,6 +147,16 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 	}
 
 	return out, next
+}
+
+// resultTitle says who has submitted or entered the result.
+func (v *taskPage) resultTitle() string {
+	r := v.data.Row
+	title := i18n.T("task.judge", v.authorName(r.Result.By))
+	if r.HasEnteredResult() {
+		title = i18n.T("task.entered_for", v.authorName(r.Result.By), r.Assignee.Name)
+	}
+	return title
 }
 
 // authorName returns the name of a person who appears in the task history.

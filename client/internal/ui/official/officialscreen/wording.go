@@ -87,7 +87,7 @@ func stepHelpText(v officialdocs.View) string {
 		return i18n.T("issuing.help_not_submitted")
 	case v.Step == official.StepEnterApproval:
 		return i18n.T("issuing.help_enter_approval")
-	case v.NeedsSignedScan && v.Viewer.IsSecretary && (v.Step == official.StepSign || len(v.MissingSignatures) == 0):
+	case awaitsSignedScan(v):
 		return i18n.Refusal(string(meeting.NeedsSignedScan))
 	case v.Step == official.StepSign:
 		return i18n.T(signHelpKey(v))
@@ -180,4 +180,9 @@ func scanWarning(v officialdocs.View) string {
 		return ""
 	}
 	return i18n.T("issuing.scan_too_short", v.ScanPages, v.ApprovedPages)
+}
+
+// awaitsSignedScan reports whether the secretary's next step for a version that was approved on paper is its signed scan.
+func awaitsSignedScan(v officialdocs.View) bool {
+	return v.NeedsSignedScan && v.Viewer.IsSecretary && (v.Step == official.StepSign || len(v.MissingSignatures) == 0)
 }
