@@ -54,6 +54,9 @@ cp $patches/fyne/lang/lang.go "$work/fyne/lang/lang_wasm.go"
 copy github.com/fyne-io/oksvg oksvg .
 apply oksvg charsets
 
+copy github.com/go-text/typesetting typesetting .
+apply typesetting formats
+
 copy github.com/fyne-io/glfw-js glfw-js .
 apply glfw-js http
 

@@ -1,9 +1,12 @@
 package fonts_test
 
 import (
+	"bytes"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/go-text/typesetting/font/opentype"
 	"golang.org/x/image/font/sfnt"
 	"golang.org/x/text/unicode/norm"
 
@@ -80,6 +83,22 @@ func TestTotalSize(t *testing.T) {
 	}
 	if total > limit {
 		t.Errorf("fonts take %d bytes, more than %d", total, limit)
+	}
+}
+
+// The browser client reads no other tables; see packaging/patches/typesetting/formats.patch.
+func TestScreenFontsAreStaticTrueTypeWithOpenTypeLayout(t *testing.T) {
+	readable := strings.Fields("GDEF GPOS GSUB OS/2 cmap glyf head hhea hmtx loca maxp name post")
+	for _, name := range []string{"NotoSansRegular", "NotoSansBold"} {
+		loader, err := opentype.NewLoader(bytes.NewReader(allFonts[name]))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, table := range loader.Tables() {
+			if !slices.Contains(readable, table.String()) {
+				t.Errorf("%s has the table %s", name, table)
+			}
+		}
 	}
 }
 

@@ -28,10 +28,7 @@ import (
 
 // maxProgramBytes limits the download of the members' program. It applies to the gzip file, whose size does not depend on
 // -quality. If you raise the limit, write the reason here.
-//
-// It was 8.9 MB until secretaries could enter facts for others. The events, rules and texts for that, and the page on which a member
-// objects to an entry, added 0.2 MB. The secretary's own forms and the text editor are only in the desk's program.
-const maxProgramBytes = 9.1e6
+const maxProgramBytes = 8.9e6
 
 func main() {
 	quality := flag.Int("quality", brotli.BestCompression, "brotli compression level, 0 to 11")
