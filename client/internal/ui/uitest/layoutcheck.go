@@ -9,7 +9,6 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/test"
-	fynetheme "fyne.io/fyne/v2/theme"
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/ui/kit/a11y"
@@ -20,8 +19,9 @@ import (
 
 // Minimum usable sizes, independent of the text scale.
 const (
-	minTouchTargetSize = 40 // width and height of anything pressable
-	minViewportHeight  = 60 // visible height of a scroll container whose content is taller
+	minTouchTargetSize  = 40 // width and height of anything pressable
+	minTargetSizeInText = 24 // of a control between the paragraphs of the editor, with a mouse (WCAG 2.2, 2.5.8)
+	minViewportHeight   = 60 // visible height of a scroll container whose content is taller
 )
 
 // LayoutProblems lists what the user could not read or press on c:
@@ -220,7 +220,10 @@ func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *ances
 		l.report("a scrolled column ends at %.0f, below the window's %.0f", box.bottomRight.Y, l.window.bottomRight.Y)
 	}
 
-	parent.button = nil // a control that scrolls, such as the text editor, has more text than it shows
+	if parent.isInsideEditor {
+		parent.button = nil // the editor can be pressed, but has more text than it shows
+	}
+
 	parent.clip = parent.clip.intersect(box)
 	parent.scrollsX = parent.scrollsX || s.Direction == container.ScrollHorizontalOnly || s.Direction == container.ScrollBoth
 	parent.scrollsY = parent.scrollsY || s.Direction != container.ScrollHorizontalOnly
@@ -273,7 +276,7 @@ func (l *layoutChecker) checkControl(o fyne.Widget, box rect, parent ancestorLay
 	h := box.bottomRight.Y - box.topLeft.Y
 	least := min(minTouchTargetSize, theme.ControlSize())
 	if parent.isInsideEditor && theme.HasMouseDensity() {
-		least = theme.Size(fynetheme.SizeNameText) // a control in a line of text, as in WCAG 2.5.8
+		least = minTargetSizeInText
 	}
 
 	switch {

@@ -164,7 +164,8 @@ func (b *IconButton) size() fyne.Size {
 		return fyne.NewSize(side, side)
 	}
 	if b.isInline && theme.HasMouseDensity() {
-		return fyne.NewSize(b.chip.NaturalWidth(), b.chip.HeightFor(b.chip.NaturalWidth()))
+		width := b.chip.NaturalWidth()
+		return fyne.NewSize(width, max(b.chip.HeightFor(width), theme.Scaled(textButtonMinHeight)))
 	}
 	if b.chip != nil {
 		return fyne.NewSize(max(side, b.chip.NaturalWidth()), side)

@@ -20,7 +20,7 @@ type TextButton struct {
 // Lengths of a TextButton at 100 % scale. The height is that of a button in a text, at mouse density.
 const (
 	textRowPadding      = 10
-	textButtonMinHeight = 28
+	textButtonMinHeight = 30
 )
 
 // NewTextButton creates a button whose text starts at its left edge, so that it lines up with other text.
