@@ -38,6 +38,69 @@ func approverRank(p Participant) int {
 	return 0
 }
 
+// checkChairsKeepPower refuses a command with which somebody who may not approve takes that power from a chair, after the meeting has
+// decided something or a sitting has ended. It protects the chairs who were invited as such and are still on the roster: each of them
+// for the meeting, and the last one for an item that has proceedings.
+func (d *decision) checkChairsKeepPower() error {
+	s := d.state
+	if d.actor.IsServer || !slices.ContainsFunc(d.events, changesRolesOrAudience) || !s.hasResultOrEndedSitting() {
+		return nil
+	}
+
+	chairs := slices.DeleteFunc(s.chairsWithOwnAccount(), func(who PersonID) bool {
+		return s.People[who].IsChairByRecord || d.actor.RemovedFromRoster[who]
+	})
+	after := d.stateAfterEvents()
+	remaining := after.chairsWithOwnAccount()
+	isRemoved := func(who PersonID) bool { return !slices.Contains(remaining, who) }
+	if slices.ContainsFunc(chairs, isRemoved) && !s.MayApprove(d.actor.Person, "") {
+		return newRefusal(InUse, "approver")
+	}
+
+	for _, item := range s.Agenda {
+		hasChair := func(s State) bool {
+			return slices.ContainsFunc(chairs, func(who PersonID) bool { return s.MaySeeItem(who, item) })
+		}
+		_, isKept := after.Items[item]
+		if isKept && hasChair(s) && !hasChair(after) && s.HasProceedings(item) && !s.MayApprove(d.actor.Person, item) {
+			return newRefusal(InUse, "approver")
+		}
+	}
+
+	return nil
+}
+
+func changesRolesOrAudience(e Event) bool {
+	switch e.Body.(type) {
+	case ParticipantSet, ParticipantRemoved, AudienceSet:
+		return true
+	}
+	return false
+}
+
+// hasResultOrEndedSitting reports whether a sitting has ended, a result was announced in one, or a conclusion was approved.
+func (s State) hasResultOrEndedSitting() bool {
+	if len(s.Sittings) == 0 {
+		return false
+	}
+
+	hasApprovedConclusion := func(item ItemID) bool {
+		c, _ := s.Contents[item].Conclusion()
+		return !c.ApprovedAt.IsZero()
+	}
+	return !s.Sittings[0].Ended.IsZero() || s.hasVote(Voting.WasAnnounced) || slices.ContainsFunc(s.Agenda, hasApprovedConclusion)
+}
+
+// chairsWithOwnAccount returns, sorted, the chairs who have an account and are not secretaries.
+func (s State) chairsWithOwnAccount() (out []PersonID) {
+	for who, p := range s.People {
+		if p.HasRole(Chair) && approverRank(p) == 0 {
+			out = append(out, who)
+		}
+	}
+	return sortedPeople(out)
+}
+
 // Approvers lists, by precedence, who may approve what submitter has submitted. item is as in MayApprove.
 func (s State) Approvers(item ItemID, submitter PersonID) []Participant {
 	out := slices.DeleteFunc(slices.Collect(maps.Values(s.People)), func(p Participant) bool {

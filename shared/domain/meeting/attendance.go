@@ -137,11 +137,11 @@ func (d *decision) recordPresence(c RecordPresence) error {
 		d.onBehalfOf = changed[0]
 	}
 	if c.As == attendance.Absent && (sitting > 0 || d.state.isSittingInProgress()) {
-		return d.markAbsent(changed, sitting)
+		return cmp.Or(d.markAbsent(changed, sitting), d.checkResultBasisStands(cmp.Or(sitting, len(d.state.Sittings)), changed))
 	}
 
 	d.emit("", PresenceRecorded{People: changed, As: c.As, Sitting: sitting})
-	if sitting > 0 && !isSelf {
+	if sitting > 0 {
 		return d.checkResultBasisStands(sitting, changed)
 	}
 	return nil

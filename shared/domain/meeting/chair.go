@@ -258,7 +258,7 @@ func (d *decision) rightsToActForChair(c AllowActing) (mayConsent, mayActWithout
 
 	chairsWithConsent := chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)
 	isSecretaryBeforeFirstSitting := me.HasRole(Secretary) && len(d.state.Sittings) == 0
-	mayConsent = me.HasRole(Chair) || chairsWithConsent || isSecretaryBeforeFirstSitting
+	mayConsent = d.state.MayApprove(d.actor.Person, "") || chairsWithConsent || isSecretaryBeforeFirstSitting
 
 	isChairUnreachable := !d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned
 	mayActWithoutConsent = me.HasRole(Secretary) && c.Person == d.actor.Person && isChairUnreachable

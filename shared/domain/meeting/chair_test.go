@@ -52,7 +52,10 @@ func TestFormerSecretaryCannotActForChair(t *testing.T) {
 func TestFormerChairCannotCloseMeeting(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.EndSitting{})
-	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Name: "Nguyên Chủ tịch"}})
+	w.state = meeting.Apply(w.state, meeting.Event{ // as in 0.1.0, where a secretary could do this
+		Stream: meeting.MeetingStream(),
+		Body:   meeting.ParticipantSet{Participant: meeting.Participant{Person: chair, Name: "Nguyên Chủ tịch"}},
+	})
 	if _, err := w.do(chair, meeting.Close{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("a delegate who presided once closes the meeting: %v", err)
 	}

@@ -147,7 +147,10 @@ func (s State) changesResultBasis(sitting int, who PersonID, stay attendance.Sta
 
 // reasonOfCorrection returns the reason of the correction that an entry of secretariat.FactConsent names.
 func (s State) reasonOfCorrection(item ItemID, subject string) string {
-	if v, ok := s.Contents[item].FindVote(VoteID(subject)); ok && len(v.Corrections) > 0 {
+	switch v, _ := s.Contents[item].FindVote(VoteID(subject)); {
+	case v.State == Annulled:
+		return v.Reason
+	case len(v.Corrections) > 0:
 		return v.Corrections[len(v.Corrections)-1].Reason
 	}
 
@@ -159,6 +162,10 @@ func (s State) reasonOfCorrection(item ItemID, subject string) string {
 
 // isCorrectedTo reports whether the same correction is already in force.
 func (s State) isCorrectedTo(sitting int, who PersonID, stay attendance.Stay, excuse string) bool {
+	if s.isPresentAsFormerChair(who, sitting) {
+		return false // nobody has stated that attendance yet
+	}
+
 	last, _ := s.Secretariat[""].AttendanceCorrection(sitting, who)
 	return last.Excuse == excuse && slices.EqualFunc(s.RollCall(sitting)[who], stay.Entries(""), sameEntry)
 }

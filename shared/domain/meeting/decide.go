@@ -34,7 +34,7 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	if err := d.decide(c); err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(d.checkReplacedForm(c), d.checkOfficialDocumentsStand()); err != nil {
+	if err := cmp.Or(d.checkReplacedForm(c), d.checkOfficialDocumentsStand(), d.checkChairsKeepPower()); err != nil {
 		return nil, err
 	}
 

@@ -225,19 +225,29 @@ func (d *decision) factForChair(e Event) enteredFact {
 	case VoteAnnounced:
 		return about(secretariat.FactCount, string(b.Vote), d.chairOfVote(e.Item, b.Vote))
 	case VoteCorrected:
-		return about(secretariat.FactCount, string(b.Vote), d.chairOfVote(e.Item, b.Vote))
+		return about(secretariat.FactCount, string(b.Vote), d.andOtherChairs(d.chairOfVote(e.Item, b.Vote))...)
+	case VoteAnnulled:
+		return about(secretariat.FactCount, string(b.Vote), d.andOtherChairs(d.chairOfVote(e.Item, b.Vote))...)
 	case official.VersionApproved:
 		return about(secretariat.FactApproval, ApprovalSubject(b.Target), b.OnPaper.Approver)
 	case ConsultationSent:
 		return about(secretariat.FactApproval, pollApprovalSubject, b.OnPaper.Approver)
 	case ConclusionRecorded:
 		key := secretariat.Key{Fact: secretariat.FactConclusion, Person: s.Presiding}
+		if replaced, _ := s.Contents[e.Item].Conclusion(); !replaced.ApprovedAt.IsZero() {
+			return about(key.Fact, "", d.andOtherChairs(key.Person)...)
+		}
 		if !b.Autosaved || s.Secretariat[e.Item].Entry(key).By != e.By {
 			return about(key.Fact, "", key.Person)
 		}
 	}
 
 	return enteredFact{}
+}
+
+// andOtherChairs adds the other chairs to the one who presided. All of them see a correction, because the secretary records who presided.
+func (d *decision) andOtherChairs(presiding PersonID) []PersonID {
+	return append(d.state.chairsWithOwnAccount(), presiding)
 }
 
 // chairOfVote returns who presided over a vote at the time that it has after the command. For a vote in writing, that is the last chair.

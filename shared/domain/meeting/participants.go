@@ -119,6 +119,7 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	}
 
 	old, exists := d.state.People[p.Person]
+	p.IsChairByRecord = p.IsChairByRecord && old.IsChairByRecord // only RecordSitting sets it
 	if exists && old.equal(p) {
 		return nil
 	}

@@ -3,11 +3,13 @@ package meeting
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"time"
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/domain/secretariat/entry"
 )
 
 // ProblemKind is a way in which the record of a meeting is incomplete or contradicts itself (SPEC [C56]).
@@ -26,8 +28,10 @@ const (
 	LongSitting        ProblemKind = "long_sitting"        // it lasted longer than MaxUsualSitting
 	NoAttendance       ProblemKind = "no_attendance"       // nothing is recorded about a member
 	LateByTap          ProblemKind = "late_by_tap"         // only the time of a tap says that a person missed the opening
+	FormerChair        ProblemKind = "former_chair"        // Person was recorded as presiding by mistake, which also recorded them as present
 	ItemNotConsidered  ProblemKind = "item_not_considered" // and was neither postponed nor withdrawn
 	ItemUnfinished     ProblemKind = "item_unfinished"
+	AdoptedButDropped  ProblemKind = "adopted_but_dropped"  // the item was postponed or withdrawn, although a vote on it has passed
 	NoConclusion       ProblemKind = "no_conclusion"        // on an item that was considered, and has no result of a vote either
 	OnlyConclusion     ProblemKind = "only_conclusion"      // nothing else shows that the item was taken, so it may be a draft
 	NoSpeaker          ProblemKind = "no_speaker"           // of the note with the ID in Subject
@@ -111,6 +115,8 @@ func (s State) reviewSittings(restricted ItemID) (out []Problem) {
 			case restricted != "" && !slices.Contains(s.Items[restricted].Audience, who):
 			case p.Member && !a.Attended && !a.MarkedAbsent && !hasDeclined:
 				out = append(out, Problem{Kind: NoAttendance, Sitting: number, Person: who})
+			case a.Attended && s.isPresentAsFormerChair(who, number):
+				out = append(out, Problem{Kind: FormerChair, Sitting: number, Person: who})
 			case isStated || p.IsGuest():
 			case attendance.IsLate(a.Arrived, x.Started), p.Member && a.InRoom && !a.AtOpening:
 				out = append(out, Problem{Kind: LateByTap, Sitting: number, Person: who})
@@ -119,6 +125,20 @@ func (s State) reviewSittings(restricted ItemID) (out []Problem) {
 	}
 
 	return out
+}
+
+// isPresentAsFormerChair reports whether a secretary has recorded a person as presiding over a sitting, has taken that back, and has not
+// stated the person's attendance since.
+func (s State) isPresentAsFormerChair(who PersonID, sitting int) bool {
+	entryOf := func(fact secretariat.Fact) entry.Entry {
+		return s.Secretariat[""].Entry(secretariat.Key{Fact: fact, Subject: strconv.Itoa(sitting), Person: who})
+	}
+
+	presided := entryOf(secretariat.FactSitting)
+	return !presided.IsZero() &&
+		!slices.Contains(s.Sittings[sitting-1].Presided, who) &&
+		s.RollCall(sitting).HasEntryByOther(who) &&
+		!entryOf(secretariat.FactAttendance).EnteredAt.After(presided.EnteredAt)
 }
 
 func (s State) reviewItem(id ItemID) (out []Problem) {
@@ -135,7 +155,10 @@ func (s State) reviewItem(id ItemID) (out []Problem) {
 
 	hasResult := slices.ContainsFunc(content.Votes, Voting.WasAnnounced) || s.Contents[item.Parent].HasConclusion()
 	wasAddedAfterwards := item.AddedAt.After(s.Sittings[len(s.Sittings)-1].endOr(item.AddedAt))
+	isAdopted := func(m Matter) bool { return m.Kind != Procedural && m.IsSettled() }
 	switch outcome := s.ItemOutcome(id); {
+	case (outcome == WasPostponed || outcome == WasWithdrawn) && slices.ContainsFunc(content.Matters(), isAdopted):
+		add(AdoptedButDropped)
 	case len(s.SubItems(id)) > 0:
 	case outcome == NotOpened:
 		add(ItemNotConsidered)
@@ -157,15 +180,29 @@ func (s State) reviewVotes(id ItemID) (out []Problem) {
 		case v.Plan.InAdvance:
 		case v.isUnopened() && s.WasConsidered(id) && !content.MatterOf(v).IsSettled():
 			out = append(out, Problem{Kind: VoteNotCounted, Item: id, Subject: string(v.ID)})
-		case v.State == Announced && v.Cause == ClosedByManualTally:
-			then := s.atTimeOf(v).withCurrentHolders(id, Voting{Plan: v.Plan, Roll: v.Roll})
-			if !slices.Equal(then.Present(), v.Roll.Present()) {
-				out = append(out, Problem{Kind: RollDiffers, Item: id, Subject: string(v.ID)})
-			}
+		case v.State == Announced && s.differsFromAttendance(id, v):
+			out = append(out, Problem{Kind: RollDiffers, Item: id, Subject: string(v.ID)})
 		}
 	}
 
 	return out
+}
+
+// differsFromAttendance reports whether a vote was counted with other voters present than are recorded for its time. Somebody who came or
+// left while devices were voting may be counted either way.
+func (s State) differsFromAttendance(item ItemID, v Voting) bool {
+	counted := v.Roll.Present()
+	recorded := s.atTimeOf(v).withCurrentHolders(item, Voting{Plan: v.Plan, Roll: v.Roll}).Present()
+	if v.Cause == ClosedByManualTally {
+		return !slices.Equal(recorded, counted)
+	}
+
+	attended := s.AttendanceAt(s.SittingOfVote(v))
+	wasLeftOut := func(who PersonID) bool {
+		return !slices.Contains(counted, who) && attended[who].Stay().Covers(v.Opened, v.Closed)
+	}
+	wasAway := func(who PersonID) bool { return !slices.Contains(recorded, who) }
+	return slices.ContainsFunc(recorded, wasLeftOut) || slices.ContainsFunc(counted, wasAway)
 }
 
 func (s State) reviewTurns(item ItemID) (out []Problem) {

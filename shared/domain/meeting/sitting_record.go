@@ -207,11 +207,10 @@ func (d *decision) appointChairs(chairs []PersonID) error {
 		switch {
 		case p.HasRole(Chair), wasParticipant && d.state.hasPresided(who) && !d.state.isSittingInProgress():
 			continue
-		case !takesPart || p.HasRole(Secretary) || p.HasRole(Guest) || p.HasRole(Projector):
+		case !takesPart || p.HasRole(Secretary) || p.IsGuest() || p.HasRole(Projector):
 			return newRefusal(NoChair, "chairs")
 		}
 
-		p.WholeMeetingGuest = false
 		p.IsChairByRecord = true
 		d.emit("", ParticipantSet{p.WithRole(Chair)})
 	}
@@ -277,7 +276,7 @@ func (d *decision) correctSitting(want SittingRecorded) error {
 		if !isChanged {
 			continue
 		}
-		if after.changesResultBasis(want.Sitting, who, stay) { // that takes CorrectAttendance, with a reason and consent
+		if attended[who].MarkedAbsent || after.changesResultBasis(want.Sitting, who, stay) { // that takes CorrectAttendance
 			return newRefusal(NotPresent, "chairs")
 		}
 		d.setAttendance(AttendanceCorrected{Sitting: want.Sitting, Person: who, As: stay.As, Spans: stay.Spans}, "", "")

@@ -153,15 +153,15 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 	return cmp.Or(d.correctResult(c.Item, v, v.Roll, c.Tally, c.Reason), d.checkMayChangeResult(c.Item, v))
 }
 
-// checkMayChangeResult refuses a secretary who has taken the chair's commands for herself, unless the sitting that heard the result is
-// still in progress. It must follow requireChair.
+// checkMayChangeResult requires the chair's consent once the sitting that heard the result has ended. A secretary who acts for the chair
+// enters that consent; one who has taken the chair's commands for herself is refused. It must follow requireChair.
 func (d *decision) checkMayChangeResult(item ItemID, v Voting) error {
 	s := d.state
 	isInSameSitting := s.isSittingInProgress() && (v.Plan.InAdvance || s.SittingOfVote(v) == len(s.Sittings))
-	if isInSameSitting || d.onBehalfOf != "" || s.MayApprove(d.actor.Person, item) {
+	if isInSameSitting {
 		return nil
 	}
-	return newRefusal(NeedsConsent, "vote")
+	return d.requireConsent(d.onBehalfOf, item, string(v.ID))
 }
 
 // correctResult replaces the result of an announced manual tally by that of other counts, or of another roll.

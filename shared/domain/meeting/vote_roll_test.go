@@ -130,10 +130,11 @@ func TestAttendanceCannotContradictABallot(t *testing.T) { // [C20] [C37]
 	w.now = w.now.Add(2 * time.Minute)
 	w.castAndAnnounce(t, "v", 0, 0, 0)
 	afterVote := w.now
-	w.mark(t, attendance.Absent, member, "m7")
-	if all := w.state.AttendanceAt(1); !all[member].Attended || all[member].Left.IsZero() || all["m7"].Attended {
-		t.Errorf("the voter has %+v, the other member %+v", all[member], all["m7"])
+	w.mark(t, attendance.Absent, member)
+	if voter := w.state.AttendanceAt(1)[member]; !voter.Attended || voter.Left.IsZero() {
+		t.Errorf("the voter has %+v", voter)
 	}
+	wantRefusal(t, w, secretary, meeting.RecordPresence{People: []meeting.PersonID{"m7"}, As: attendance.Absent}, meeting.NeedsReason)
 
 	w.mustDo(t, chair, meeting.EndSitting{})
 	absent := meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Absent, Sitting: 1}

@@ -51,6 +51,9 @@ func ErrorCode(err error) string {
 // uiCodeByRefusal holds the refusals that the general text of their code does not explain.
 var uiCodeByRefusal = map[meeting.Refusal]string{
 	{Code: meeting.InUse, What: "last secretary"}: "needs_secretary",
+	{Code: meeting.InUse, What: "approver"}:       "chair_must_stay",
+	{Code: meeting.NeedsReason, What: "people"}:   "result_rests_on_attendance",
+	{Code: meeting.NotPresent, What: "chairs"}:    "chair_recorded_absent",
 	{Code: meeting.Invalid, What: "member"}:       "roles_conflict",
 	{Code: meeting.Invalid, What: "roles"}:        "roles_conflict",
 }

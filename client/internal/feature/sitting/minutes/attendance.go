@@ -142,7 +142,7 @@ func (svc *Service) PossibleChairs(meetingID string) (out []device.PersonRow) {
 		_, takesPart := c.State.People[p.Person]
 		if p.HasRole(meeting.Chair) {
 			out = append(out, agenda.PersonRowOf(p))
-		} else if len(p.Roles) == 0 && takesPart {
+		} else if len(p.Roles) == 0 && takesPart && !p.IsGuest() {
 			others = append(others, agenda.PersonRowOf(p))
 		}
 	}

@@ -81,7 +81,7 @@ func (c meetingContext) writeUpCommands(m PastMeeting) (out []meeting.Command, e
 		case p.Person == c.Me && p.Person == m.Chair.Person:
 			return nil, device.NewError("chair_is_secretary")
 		case !takesPart:
-			p.WholeMeetingGuest = p.WholeMeetingGuest || m.Body != ""
+			p.WholeMeetingGuest = (p.WholeMeetingGuest || m.Body != "") && p.Person != m.Chair.Person
 			add(meeting.SetParticipant{Participant: p})
 		case known.HasRole(meeting.Secretary) && p.Person == m.Chair.Person:
 			return nil, device.NewError("chair_is_secretary")

@@ -179,7 +179,8 @@ func TestEveryProblemHasASentence(t *testing.T) {
 	for _, kind := range []meeting.ProblemKind{
 		meeting.OpenObjection, meeting.AbsentSpeaker, meeting.TextConflict, meeting.NoTimes, meeting.LongSitting, meeting.NoAttendance,
 		meeting.LateByTap, meeting.ItemNotConsidered, meeting.ItemUnfinished, meeting.NoConclusion, meeting.OnlyConclusion,
-		meeting.NoSpeaker, meeting.SpeechWithoutWords, meeting.VoteNotCounted, meeting.RollDiffers,
+		meeting.NoSpeaker, meeting.SpeechWithoutWords, meeting.VoteNotCounted, meeting.RollDiffers, meeting.FormerChair,
+		meeting.AdoptedButDropped,
 	} {
 		if key := "record_review.problem." + string(kind); i18n.T(key) == key {
 			t.Errorf("%s has no translation", key)

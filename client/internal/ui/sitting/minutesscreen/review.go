@@ -188,7 +188,7 @@ func (v *reviewPage) remedies(group []minutes.Problem) (out []fyne.CanvasObject)
 		} else if v.route.Ref.Type != official.OpinionSummary {
 			show("record_review.show", p.Fact.Subject)
 		}
-	case meeting.AbsentSpeaker, meeting.NoAttendance, meeting.LateByTap:
+	case meeting.AbsentSpeaker, meeting.NoAttendance, meeting.LateByTap, meeting.FormerChair:
 		add("record_review.present_from_start", func() { markPresent(v.Env, meetingID, p.Sitting, people) })
 		add("attendance.title", func() { v.Shell.Go(route.RecordedAttendance{Meeting: meetingID, Sitting: p.Sitting}) })
 		if p.Kind == meeting.AbsentSpeaker {
@@ -199,13 +199,16 @@ func (v *reviewPage) remedies(group []minutes.Problem) (out []fyne.CanvasObject)
 	case meeting.ItemNotConsidered, meeting.ItemUnfinished:
 		record("proceedings.item_done", meeting.Done)
 		record("chair.postpone", meeting.Postponed)
-	case meeting.OnlyConclusion:
+	case meeting.OnlyConclusion, meeting.AdoptedButDropped:
 		record("proceedings.item_done", meeting.Done)
 		show("record_review.show", conclusionBlock)
 	case meeting.NoConclusion:
 		show("conclusion.write", conclusionBlock)
 	case meeting.VoteNotCounted, meeting.RollDiffers:
 		show("record_review.show", voteBlock(meeting.VoteID(p.Subject)))
+		if p.Kind == meeting.RollDiffers {
+			add("attendance.title", func() { v.Shell.Go(route.RecordedAttendance{Meeting: meetingID}) })
+		}
 	case meeting.TextConflict:
 		show("record_review.show", cmp.Or(p.Subject, conclusionBlock))
 	case meeting.NoSpeaker, meeting.SpeechWithoutWords:
