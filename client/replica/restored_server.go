@@ -58,18 +58,36 @@ func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscripti
 }
 
 // commandsToRestoreLostNotes returns commands that re-create the notes that the user took as secretary and the server
-// no longer has, or has with an earlier text.
+// no longer has, or has with an earlier text, speaker or time.
 func (r *Replica) commandsToRestoreLostNotes(item meeting.ItemID, before, after secretariat.State) (out []meeting.Command) {
 	for _, n := range before.Notes {
-		if old, there := after.Note(n.ID); (!there || old.Text != n.Text) && n.By == r.options.Person {
-			out = append(out, meeting.WriteNote{
-				Item:      item,
-				Note:      n.ID,
-				Placement: meeting.PlacementOf(n),
-				Text:      n.Text,
-				Replaces:  text.BaseOf(old.Text),
-			})
+		if n.By == r.options.Person {
+			out = append(out, commandsToRestoreNote(item, n, after)...)
 		}
+	}
+	return out
+}
+
+// commandsToRestoreNote names the speaker in a command of its own: the server may have lost that person too, and must still accept
+// the words.
+func commandsToRestoreNote(item meeting.ItemID, n secretariat.Note, server secretariat.State) (out []meeting.Command) {
+	stored, exists := server.Note(n.ID)
+	if !exists {
+		stored = secretariat.Note{At: n.At, IsTimeUnknown: n.IsTimeUnknown}
+	}
+	isStoredNewer := stored.EditedAt.After(n.EditedAt)
+
+	if !exists || stored.Text != n.Text {
+		write := meeting.WriteNote{Item: item, Note: n.ID, Placement: meeting.PlacementOf(stored), Text: n.Text}
+		if !isStoredNewer { // otherwise the server keeps both texts
+			write.Replaces = text.BaseOf(stored.Text)
+		}
+		out = append(out, write)
+	}
+
+	isInPlace := stored.Speaker == n.Speaker && stored.At.Equal(n.At) && stored.IsTimeUnknown == n.IsTimeUnknown
+	if !isInPlace && !isStoredNewer {
+		out = append(out, meeting.PlaceNote{Item: item, Note: n.ID, Placement: meeting.PlacementOf(n)})
 	}
 	return out
 }
@@ -118,8 +136,8 @@ func (r *Replica) MeetingTitle(meetingID string) string {
 }
 
 // TakeCommandsToResubmit removes and returns, in order, up to n commands that re-create notes lost by the server. The
-// caller must submit a meeting.WriteNote command on the meeting's stream, and every other command on the private notes
-// stream.
+// caller must submit meeting.WriteNote and meeting.PlaceNote on the meeting's stream, and every other command on the
+// private notes stream.
 func (r *Replica) TakeCommandsToResubmit(meetingID string, n int) []meeting.Command {
 	f, ok := r.meetings[meetingID]
 	if !ok || !f.notes.isLive {

@@ -113,14 +113,17 @@ func (s *Session) resendLostNotes(e *followUpActions) {
 		stream := protocol.PrivateStream(id)
 		for _, c := range all {
 			to := stream
-			if _, ofDesk := c.(meeting.WriteNote); ofDesk {
+			switch c.(type) {
+			case meeting.WriteNote, meeting.PlaceNote:
 				to = protocol.MeetingStream(id)
 			}
 			if err := s.enqueueCommand(e, id, to, c); err != nil {
 				continue // it was valid before, so only another client version can reject it
 			}
 
-			if _, place := c.(meeting.SaveReadingPosition); !place {
+			switch c.(type) {
+			case meeting.SaveReadingPosition, meeting.PlaceNote: // these carry no note
+			default:
 				s.Restore.recordResentNote()
 			}
 		}
