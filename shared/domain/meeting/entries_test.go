@@ -608,3 +608,131 @@ func TestUnnamedAttendeesVoteOnlyWhereThereAreNoMembers(t *testing.T) { // [C53]
 		t.Errorf("21 of 32 gives %+v with the roll %+v", v.Result, v.Roll)
 	}
 }
+
+// newHamletMeeting returns a past meeting without members that is not closed. Its sitting has 40 unnamed attendees.
+func newHamletMeeting(t *testing.T) *meetingFixture {
+	w := newDraftMeeting(t)
+	w.now = minute(24 * 60)
+	held := recordedSitting(1, 0, 180, chair)
+	held.Unnamed = 40
+	w.mustDo(t, secretary, held)
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: viceChair, As: attendance.Present})
+
+	for _, p := range w.state.People {
+		p.Member = false
+		p.Chairman = false
+		w.state.People[p.Person] = p
+	}
+	return w
+}
+
+// prepareShowOfHands prepares a vote with one named voter, and returns a count in which only that voter raised a hand.
+func prepareShowOfHands(t *testing.T, w *meetingFixture, item meeting.ItemID) meeting.RecordCount {
+	t.Helper()
+	plan, _ := meeting.VoteTemplate(meeting.TemplateMajorityOfPresent)
+	plan.Question = "Mỗi hộ góp 200.000 đồng"
+	plan.Kind = meeting.Approval
+	plan.Electors = meeting.NamedElectors
+	plan.Named = []meeting.PersonID{viceChair}
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: item, Vote: "hands", Plan: plan})
+
+	count := countOf("hands", 1, 0)
+	count.Item = item
+	count.Tally.Chairman = -1
+	return count
+}
+
+func TestUnnamedAttendeesDoNotVoteOnARestrictedItem(t *testing.T) { // [C55]
+	w := newHamletMeeting(t)
+	count := prepareShowOfHands(t, w, "beta")
+	count.Unnamed = 40
+	wantRefusalCode(t, w, secretary, count, meeting.Invalid)
+
+	count.Unnamed = 0
+	w.mustDo(t, secretary, count)
+}
+
+func TestUnnamedVotersBindOnlyTheirOwnSitting(t *testing.T) { // [C53] [C55]
+	w := newHamletMeeting(t)
+	count := prepareShowOfHands(t, w, "alpha")
+	count.Unnamed = 40
+	w.mustDo(t, secretary, count)
+
+	afternoon := recordedSitting(2, 360, 480, chair)
+	afternoon.Unnamed = 10
+	w.mustDo(t, secretary, afternoon)
+}
+
+func TestNumberOfUnnamedAttendeesIsLimited(t *testing.T) { // [C53]
+	w := newPastMeeting(t)
+	held := recordedSitting(1, 0, 180, chair)
+	for _, unnamed := range []int{-1, poll.MaxMembers + 1} {
+		held.Unnamed = unnamed
+		wantRefusalCode(t, w, secretary, held, meeting.Invalid)
+	}
+
+	held.Unnamed = poll.MaxMembers
+	w.mustDo(t, secretary, held)
+}
+
+func TestReviewListsARollCallThatFollowedTheOpening(t *testing.T) { // [C56]
+	w := newDraftMeeting(t)
+	w.mustDo(t, secretary, meeting.Publish{})
+	w.now = minute(0)
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.now = minute(1)
+	w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair, member}, As: attendance.Present})
+	if got := problemsOfKind(w, meeting.LateByTap); len(got) != 2 {
+		t.Errorf("after the roll call: %+v", got)
+	}
+
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: member, As: attendance.Present})
+	if got := problemsOfKind(w, meeting.LateByTap); len(got) != 1 || got[0].Person != viceChair {
+		t.Errorf("after one member is recorded as present from the start: %+v", got)
+	}
+}
+
+func TestNextSittingGivesNoPowerOverEarlierResults(t *testing.T) { // [C55]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+	w.mustDo(t, secretary, meeting.Reopen{})
+	w.mustDo(t, secretary, meeting.AllowActing{Person: secretary, On: true})
+	w.mustDo(t, secretary, meeting.OpenSitting{})
+
+	wantRefusal(t, w, secretary, meeting.AnnulVote{Item: "alpha", Vote: liveResultsVoteID, Reason: "Nhầm"}, meeting.NeedsConsent)
+}
+
+func TestRecordedChairIsNotMadePresentAfterHandingOver(t *testing.T) { // [C53]
+	w := newPastMeeting(t)
+	spans := []attendance.Span{{To: minute(30)}}
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: viceChair, As: attendance.Present, Spans: spans})
+
+	held := recordedSitting(1, 0, 180, viceChair)
+	held.Chairs = append(held.Chairs, chair)
+	held.Handovers = []time.Time{minute(60)}
+	w.mustDo(t, secretary, held)
+
+	got := w.state.AttendanceAt(1)[viceChair].Stay().Spans
+	if len(got) != 1 || !got[0].To.Truncate(time.Second).Equal(minute(60)) {
+		t.Errorf("got %v, want one span until the handover", got)
+	}
+}
+
+func TestCorrectedCountIsEnteredForTheChairOfItsTime(t *testing.T) { // [C50]
+	w := newPastMeeting(t)
+	held := recordedSitting(1, 0, 180, chair)
+	held.Chairs = append(held.Chairs, viceChair)
+	held.Handovers = []time.Time{minute(120)}
+	w.mustDo(t, secretary, held)
+	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
+
+	recount := countOf(liveResultsVoteID, 2, 1)
+	recount.Reason = "Đếm lại"
+	recount.ConsentOf = chair
+	w.mustDo(t, secretary, recount)
+
+	isCount := func(f meeting.EnteredFact) bool { return f.Fact == secretariat.FactCount }
+	if !slices.ContainsFunc(w.state.EntriesFor(chair), isCount) || slices.ContainsFunc(w.state.EntriesFor(viceChair), isCount) {
+		t.Errorf("the entries are %+v", w.state.Secretariat["alpha"].Entries)
+	}
+}
