@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// This file says what happened in March 2027. It knows nothing of devices. testdata/month has the documents that state it.
+// This file lists the facts of March 2027, without any device. testdata/month has the documents that state it.
 
 func march(day, hour, minute int) time.Time { return date(time.March, day, hour, minute) }
 

@@ -110,7 +110,7 @@ func (s State) Approvers(item ItemID, submitter PersonID) []Participant {
 	return out
 }
 
-// requireApprover checks that somebody may approve what the actor is submitting.
+// requireApprover checks that the actor's submission has an approver.
 func (d *decision) requireApprover(item ItemID) error {
 	switch {
 	case len(d.state.Approvers(item, d.actor.Person)) > 0:

@@ -495,7 +495,7 @@ func (c Content) Speeches() []floor.PastSpeech {
 const maxNoteLead = time.Minute
 
 // NoteOfSpeech returns the note that records the speech for which the chair gave the floor to a person (SPEC [C30]). That is the
-// note with exactly the time of the tap, whoever it names. Otherwise it is the person's note just before that time, or the first
+// note with exactly the time of the tap, with any speaker. Otherwise it is the person's note just before that time, or the first
 // note after it if it is theirs and earlier than until. A zero until sets no limit.
 func (s State) NoteOfSpeech(item ItemID, who PersonID, from, until time.Time) (_ secretariat.Note, ok bool) {
 	notes := s.Secretariat[item].Notes

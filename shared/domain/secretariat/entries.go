@@ -43,7 +43,7 @@ type Key struct {
 	Person  PersonID `json:"person"`
 }
 
-// Entry says who entered a fact, and on what evidence. The fact itself is stored where it would be if the person had acted.
+// Entry records who entered a fact, and on what evidence. The fact itself is stored where it would be if the person had acted.
 type Entry struct {
 	Key
 	entry.Entry

@@ -392,7 +392,7 @@ func (b *meetingRecordBuilder) reporterOf(h *itemHistory, numbers []int, sitting
 	return Person{}
 }
 
-// addUntappedFacts completes an item's history from what the secretary has written, for the sittings in which nobody opened it.
+// addUntappedFacts completes an item's history from the secretary's notes, for the sittings in which nobody opened it.
 func (b *meetingRecordBuilder) addUntappedFacts(id meeting.ItemID, entries []Entry) {
 	h := b.item(id)
 	s := b.state

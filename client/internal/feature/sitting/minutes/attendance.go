@@ -90,7 +90,7 @@ func (c meetingContext) countAttendance() (present, expected int) {
 	return present, expected
 }
 
-// Correction is what a change needs if an announced result rests on what it changes.
+// Correction holds the reason and the consent for changing attendance on which an announced result rests.
 type Correction struct {
 	Reason    string
 	ConsentOf meeting.PersonID

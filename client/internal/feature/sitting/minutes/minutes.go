@@ -1,4 +1,4 @@
-// Package minutes lets a meeting's secretaries record what happened: who said what, who attended, and which items were taken.
+// Package minutes lets a meeting's secretaries record its proceedings: the turns, the attendance, and which items were taken.
 package minutes
 
 import (
@@ -63,7 +63,7 @@ type Person struct {
 	QueuePosition int
 }
 
-// Turn is what one person said, or a speech that the floor proposes.
+// Turn is the recorded speech of one person, or a speech that the floor proposes.
 type Turn struct {
 	ID secretariat.NoteID
 	meeting.Placement

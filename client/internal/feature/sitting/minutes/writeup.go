@@ -93,7 +93,7 @@ func (c meetingContext) writeUpCommands(m PastMeeting) (out []meeting.Command, e
 	m.Sitting.Chairs = []meeting.PersonID{m.Chair.Person}
 	add(meeting.RecordSitting{Entered: entered, SittingRecorded: m.Sitting, Closes: true})
 
-	entered.Entry.Scan = entry.Scan{} // the notebook also has what others said
+	entered.Entry.Scan = entry.Scan{} // the notebook also holds other people's words
 	for _, p := range present[1:] {
 		add(meeting.CorrectAttendance{Entered: entered, Sitting: 1, Person: p.Person, As: attendance.Present})
 	}

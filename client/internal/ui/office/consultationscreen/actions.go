@@ -137,7 +137,7 @@ func (v *page) approvalButtons() []fyne.CanvasObject {
 	}
 }
 
-// approvalHelp says what sending the request does.
+// approvalHelp returns the text that explains the effect of sending the request.
 func (v *page) approvalHelp() string {
 	c := v.view
 	help := i18n.T("consultation.approve_help", len(c.Members)-len(c.RecusedNames), display.FormatDateTime(c.Deadline))

@@ -94,7 +94,7 @@ func (v *editor) loadParts() {
 		}
 	}
 
-	if cursor.item != "" && v.indexOf(cursor.id) < 0 { // a conclusion that the user has emptied can be written anew
+	if cursor.item != "" && v.indexOf(cursor.id) < 0 { // a conclusion that the user has emptied can be written again
 		at := min(cursorIndex, len(v.parts))
 		section := "item " + string(cursor.item) + "/"
 		for i, p := range v.parts {

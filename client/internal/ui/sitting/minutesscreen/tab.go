@@ -36,7 +36,7 @@ const (
 // proceedingsTab is the name of the tab in a route.
 const proceedingsTab = "proceedings"
 
-// tab is the page on which a secretary writes what was said, one agenda item at a time.
+// tab is the page on which a secretary writes the proceedings, one agenda item at a time.
 type tab struct {
 	shell.Env
 	meetingID string
