@@ -166,10 +166,10 @@ func (s State) ApprovedVersion(item ItemID, subject string) (v OfficialVersion, 
 	return v, ok
 }
 
-// hasObjectionToApproval reports whether the approver's objection to the entry of their approval waits for an answer.
+// hasObjectionToApproval reports whether the approver has objected to the entry of their approval. No answer can replace an approval.
 func (o officialDecision) hasObjectionToApproval() bool {
 	return slices.ContainsFunc(o.state.Secretariat[o.ref.Item].Objections, func(x secretariat.Objection) bool {
-		return x.Fact == secretariat.FactApproval && x.Subject == ApprovalSubject(o.target) && x.Answer == ""
+		return x.Fact == secretariat.FactApproval && x.Subject == ApprovalSubject(o.target)
 	})
 }
 

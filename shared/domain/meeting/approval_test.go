@@ -106,7 +106,11 @@ func TestApprovalOnPaper(t *testing.T) { // [C62] [O6]
 	issue := w.officialCommandFor(secretary, minutesRef, official.StepIssue)
 	w.wantTrusted(t, meeting.NeedsReview, secretary, issue)
 	w.mustDo(t, secretary, meeting.AnswerObjection{ID: "o1", Text: "Bản có chữ ký đã được quét"})
-	w.mustDoTrusted(t, secretary, issue)
+	w.wantTrusted(t, meeting.NeedsReview, secretary, issue)
+
+	w.mustDo(t, secretary, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Chủ tọa chưa duyệt"})
+	w.mustDoTrusted(t, secretary, submitCommand(minutesRef, 2))
+	w.mustDoTrusted(t, chair, approveCommand(minutesRef, 2))
 }
 
 func TestVersionApprovedOnPaperNeedsTheSignersOwnSignature(t *testing.T) { // [C62]

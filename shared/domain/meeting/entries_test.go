@@ -718,7 +718,7 @@ func TestRecordedChairIsNotMadePresentAfterHandingOver(t *testing.T) { // [C53]
 	}
 }
 
-func TestCorrectedCountIsEnteredForTheChairOfItsTime(t *testing.T) { // [C50]
+func TestCountIsEnteredForTheChairOfItsTimeAndItsCorrectionForAll(t *testing.T) { // [C50]
 	w := newPastMeeting(t)
 	held := recordedSitting(1, 0, 180, chair)
 	held.Chairs = append(held.Chairs, viceChair)
@@ -726,13 +726,16 @@ func TestCorrectedCountIsEnteredForTheChairOfItsTime(t *testing.T) { // [C50]
 	w.mustDo(t, secretary, held)
 	w.mustDo(t, secretary, countOf(liveResultsVoteID, 3, 0))
 
+	isCount := func(f meeting.EnteredFact) bool { return f.Fact == secretariat.FactCount }
+	if !slices.ContainsFunc(w.state.EntriesFor(chair), isCount) || slices.ContainsFunc(w.state.EntriesFor(viceChair), isCount) {
+		t.Errorf("the entries are %+v", w.state.Secretariat["alpha"].Entries)
+	}
+
 	recount := countOf(liveResultsVoteID, 2, 1)
 	recount.Reason = "Đếm lại"
 	recount.ConsentOf = chair
 	w.mustDo(t, secretary, recount)
-
-	isCount := func(f meeting.EnteredFact) bool { return f.Fact == secretariat.FactCount }
-	if !slices.ContainsFunc(w.state.EntriesFor(chair), isCount) || slices.ContainsFunc(w.state.EntriesFor(viceChair), isCount) {
-		t.Errorf("the entries are %+v", w.state.Secretariat["alpha"].Entries)
+	if !slices.ContainsFunc(w.state.EntriesFor(viceChair), isCount) {
+		t.Errorf("after the correction, the entries are %+v", w.state.Secretariat["alpha"].Entries)
 	}
 }

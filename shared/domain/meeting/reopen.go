@@ -10,12 +10,18 @@ import (
 
 // This file implements rule [C58] of the specification.
 
+// ContinueSittingWindow is how long after its end a sitting can be continued.
+const ContinueSittingWindow = 30 * time.Minute
+
 // Commands that take back the end of a meeting.
 type (
 	// Reopen makes a closed meeting adjourned, and a cancelled one published. Its secretaries and chairs may send it, until any of
 	// its minutes are approved. Sitting is as in Close.
 	Reopen struct {
 		Sitting int `json:"sitting,omitempty"`
+		// ContinuesSitting also takes back the end of the last sitting, which must be less than ContinueSittingWindow ago. The meeting is
+		// then open, with the attendance that it had.
+		ContinuesSitting bool `json:"continues_sitting,omitempty"`
 	}
 	// ReadmitGuest lets a guest of single items see their items again after a reopening. Only secretaries may send it.
 	ReadmitGuest struct {
@@ -27,7 +33,8 @@ type (
 type (
 	// MeetingReopened takes back a closing or a cancellation. Guests lists the guests of single items, who stay out. It is sorted.
 	MeetingReopened struct {
-		Guests []PersonID `json:"guests,omitempty"`
+		Guests           []PersonID `json:"guests,omitempty"`
+		ContinuesSitting bool       `json:"continues_sitting,omitempty"` // as in Reopen
 	}
 	// GuestReadmitted removes a person from ReopeningRecord.ExcludedGuests.
 	GuestReadmitted struct {
@@ -81,11 +88,13 @@ func (d *decision) reopen(c Reopen) error {
 		return newRefusal(ChangedSinceRead, "sitting")
 	case s.areAnyMinutesApproved():
 		return newRefusal(MinutesApproved, "minutes")
+	case c.ContinuesSitting && !s.canContinueLastSitting(d.now):
+		return newRefusal(BadState, "sitting")
 	}
 
 	d.keepRecalls() // first, so that no state has a recalled document readable
 	guests := slices.DeleteFunc(slices.Sorted(maps.Keys(s.People)), func(who PersonID) bool { return !s.People[who].HasRole(Guest) })
-	d.emit("", MeetingReopened{sortedPeople(guests)})
+	d.emit("", MeetingReopened{Guests: sortedPeople(guests), ContinuesSitting: c.ContinuesSitting})
 
 	for _, id := range s.Agenda {
 		if item := s.Items[id]; item.State == Done && item.WasEndedAutomatically && item.DoneAt.Equal(s.ClosedAt) {
@@ -94,6 +103,15 @@ func (d *decision) reopen(c Reopen) error {
 	}
 
 	return nil
+}
+
+func (s State) canContinueLastSitting(now time.Time) bool {
+	if len(s.Sittings) == 0 || s.IsCancelled() {
+		return false
+	}
+
+	last := s.Sittings[len(s.Sittings)-1]
+	return !last.IsTimeUnknown && now.Sub(last.Ended) < ContinueSittingWindow && s.People[s.Presiding].HasRole(Chair)
 }
 
 // keepRecalls gives RecallNow to each document that the end of the meeting or of its item has recalled.
@@ -195,6 +213,13 @@ func (s State) applyReopening(b MeetingReopened, e Event) State {
 	s.Phase = Adjourned
 	if len(s.Sittings) == 0 {
 		s.Phase = Published
+	} else if b.ContinuesSitting {
+		s.Phase = Open
+		s.Attendance = s.Sittings[len(s.Sittings)-1].Attendance
+		s = s.withLastSitting(func(x *Sitting) {
+			x.Ended = time.Time{}
+			x.Attendance = nil
+		})
 	}
 
 	return s

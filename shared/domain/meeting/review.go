@@ -35,6 +35,7 @@ const (
 	NoConclusion       ProblemKind = "no_conclusion"        // on an item that was considered, and has no result of a vote either
 	OnlyConclusion     ProblemKind = "only_conclusion"      // nothing else shows that the item was taken, so it may be a draft
 	NoSpeaker          ProblemKind = "no_speaker"           // of the note with the ID in Subject
+	TurnAfterSitting   ProblemKind = "turn_after_sitting"   // a turn without a time was written after Sitting, and may belong to the next
 	SpeechWithoutWords ProblemKind = "speech_without_words" // the minutes would say only that Person spoke
 	VoteNotCounted     ProblemKind = "vote_not_counted"     // the vote with the ID in Subject is prepared, and has no result
 	RollDiffers        ProblemKind = "roll_differs"         // that vote was counted with other people present than are recorded
@@ -222,6 +223,9 @@ func (s State) reviewTurns(item ItemID) (out []Problem) {
 		if n.HasConflict {
 			add(Problem{Kind: TextConflict, Item: item, Person: n.Speaker, Subject: string(n.ID)})
 		}
+		if number := s.SittingOfNote(item, n.At); s.wasWrittenBeforeNextSittingEnded(item, n, number) {
+			add(Problem{Kind: TurnAfterSitting, Item: item, Sitting: number})
+		}
 		if n.Speaker == "" {
 			if n.Text != "" && item != "" {
 				add(Problem{Kind: NoSpeaker, Item: item, Subject: string(n.ID)})
@@ -242,4 +246,16 @@ func (s State) reviewTurns(item ItemID) (out []Problem) {
 	}
 
 	return out
+}
+
+// wasWrittenBeforeNextSittingEnded reports whether a note without a time, about the sitting with a 1-based number, was entered between
+// the end of that sitting and the end of the next.
+func (s State) wasWrittenBeforeNextSittingEnded(item ItemID, n secretariat.Note, sitting int) bool {
+	if !n.IsTimeUnknown || n.Text == "" || sitting < 1 || sitting >= len(s.Sittings) {
+		return false
+	}
+
+	between := Sitting{Started: s.Sittings[sitting-1].Ended, Ended: s.Sittings[sitting].Ended}
+	key := secretariat.Key{Fact: secretariat.FactTurn, Subject: string(n.ID), Person: n.Speaker}
+	return between.includes(s.Secretariat[item].Entry(key).EnteredAt)
 }

@@ -166,3 +166,78 @@ func TestReviewListsAnAdoptedItemThatIsWithdrawn(t *testing.T) {
 		t.Errorf("review: %v", got)
 	}
 }
+
+func TestReopeningCanContinueTheSittingThatWasJustClosed(t *testing.T) { // [C58]
+	w := newOpenMeeting(t)
+	w.now = minute(60)
+	w.mustDo(t, chair, meeting.Close{})
+	w.now = minute(61)
+	w.mustDo(t, secretary, meeting.Reopen{ContinuesSitting: true})
+	if s := w.state; s.Phase != meeting.Open || len(s.Sittings) != 1 || !s.Sittings[0].Ended.IsZero() || !s.IsPresent(member) {
+		t.Errorf("%s, with the sittings %+v", s.Phase, s.Sittings)
+	}
+
+	w.mustDo(t, chair, meeting.Close{})
+	w.now = w.now.Add(meeting.ContinueSittingWindow)
+	wantRefusal(t, w, secretary, meeting.Reopen{ContinuesSitting: true}, meeting.BadState)
+}
+
+func TestReviewListsATurnThatWasWrittenBetweenTwoSittings(t *testing.T) { // [C56]
+	w := newOpenMeeting(t)
+	untimed := func(id secretariat.NoteID, item meeting.ItemID) meeting.WriteNote {
+		c := turn(item, id, member, "Nhất trí.")
+		c.At = minute(30)
+		c.IsTimeUnknown = true
+		return c
+	}
+
+	w.now = minute(60)
+	w.mustDo(t, chair, meeting.EndSitting{})
+	w.now = minute(300)
+	w.mustDo(t, secretary, untimed("early", "alpha"))
+	w.mustDo(t, chair, meeting.OpenSitting{})
+	w.mustDo(t, chair, meeting.Close{})
+	w.now = minute(24 * 60)
+	w.mustDo(t, secretary, untimed("next-day", "gamma"))
+
+	if got := problemsOfKind(w, meeting.TurnAfterSitting); len(got) != 1 || got[0].Item != "alpha" || got[0].Sitting != 1 {
+		t.Errorf("review: %v", got)
+	}
+}
+
+func TestVoterFromTheCrowdCanBeNamedAfterTheCount(t *testing.T) { // [C55]
+	w := newPastMeeting(t)
+	for _, p := range w.state.People {
+		p.Member = false
+		p.Chairman = false
+		w.state.People[p.Person] = p
+	}
+
+	withCrowd := func(n int) meeting.RecordSitting {
+		c := recordedSitting(1, 0, 180, chair)
+		c.Unnamed = n
+		return c
+	}
+	w.mustDo(t, secretary, withCrowd(50))
+
+	plan, _ := meeting.VoteTemplate(meeting.TemplateMajorityOfPresent)
+	plan.Question = "Làm đường"
+	plan.Electors = meeting.NamedElectors
+	plan.Named = []meeting.PersonID{delegate}
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: delegate, As: attendance.Present})
+	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "road", Plan: plan})
+	count := countOf("road", 48, 3)
+	count.Tally.Chairman = -1
+	count.Unnamed = 50
+	w.mustDo(t, secretary, count)
+	wantRefusal(t, w, secretary, withCrowd(49), meeting.MoreVotersThanAttendees)
+
+	named := meeting.Participant{Person: "hoa", Name: "Nông Thị Hoa", HasNoAccount: true, WholeMeetingGuest: true}
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: named})
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: "hoa", As: attendance.Present})
+	w.mustDo(t, secretary, withCrowd(49))
+	wantRefusal(t, w, secretary, withCrowd(48), meeting.MoreVotersThanAttendees)
+	if events := w.mustDo(t, secretary, count); len(events) != 0 {
+		t.Errorf("the same count again has the events %v", events)
+	}
+}

@@ -160,7 +160,7 @@ func (d *decision) normalizeSitting(c SittingRecorded) (SittingRecorded, error) 
 	case c.Unnamed < 0 || c.Unnamed > poll.MaxMembers:
 		return c, newRefusal(Invalid, "unnamed")
 	case d.state.hasVote(func(v Voting) bool {
-		return v.State == Announced && v.Roll.Unnamed > c.Unnamed && d.state.SittingOfVote(v) == c.Sitting
+		return v.State == Announced && d.state.SittingOfVote(v) == c.Sitting && v.Roll.Unnamed > c.Unnamed+d.state.countNamedSince(v)
 	}):
 		return c, newRefusal(MoreVotersThanAttendees, "unnamed")
 	case c.Sitting <= len(all):
@@ -197,6 +197,16 @@ func (d *decision) normalizeSitting(c SittingRecorded) (SittingRecorded, error) 
 	}
 
 	return c, nil
+}
+
+// countNamedSince returns how many guests of a vote's sitting are not on its roll. They may have voted before they were named.
+func (s State) countNamedSince(v Voting) (n int) {
+	for who, a := range s.AttendanceAt(s.SittingOfVote(v)) {
+		if a.InRoom && s.People[who].WholeMeetingGuest && !slices.Contains(v.Roll.People(), who) {
+			n++
+		}
+	}
+	return n
 }
 
 // appointChairs gives the Chair role to those who presided. A secretary cannot get it in this way.

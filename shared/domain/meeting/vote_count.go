@@ -109,6 +109,15 @@ func (s State) RollForCount(item ItemID, v Voting, date VoteDated) poll.VoterRol
 	return then.CurrentVoterRoll(item, v.Plan)
 }
 
+// MaxUnnamedVoters returns how many voters without a name a count in the sitting with a 1-based number can have. An announced vote keeps
+// those who have been named since.
+func (s State) MaxUnnamedVoters(v Voting, sitting int) int {
+	if v.WasAnnounced() && s.SittingOfVote(v) == sitting {
+		return max(s.Sittings[sitting-1].Unnamed, v.Roll.Unnamed)
+	}
+	return s.Sittings[sitting-1].Unnamed
+}
+
 // rollOfCount is RollForCount with the command's unnamed voters.
 func (d *decision) rollOfCount(c RecordCount, v Voting) (poll.VoterRoll, error) {
 	roll := d.state.RollForCount(c.Item, v, c.VoteDated)
@@ -118,7 +127,7 @@ func (d *decision) rollOfCount(c RecordCount, v Voting) (poll.VoterRoll, error) 
 		return roll, newRefusal(NotFound, "voters")
 	case c.Unnamed < 0, c.Unnamed > 0 && (len(roll.Members) > 0 || d.state.Items[c.Item].Restricted):
 		return roll, newRefusal(Invalid, "unnamed")
-	case c.Unnamed > d.state.Sittings[c.Sitting-1].Unnamed:
+	case c.Unnamed > d.state.MaxUnnamedVoters(v, c.Sitting):
 		return roll, newRefusal(MoreVotersThanAttendees, "unnamed")
 	}
 	return roll, nil

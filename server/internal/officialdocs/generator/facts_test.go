@@ -307,7 +307,8 @@ func TestDocumentsStateWhoAttended(t *testing.T) {
 		"counted in a vote, then found absent": {
 			func(s *meetingScript) {
 				s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "000000.")
-				s.recordPresence(attendance.Absent, "m7")
+				absent := meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Absent, Reason: "Không đến", ConsentOf: chairman}
+				s.mustExecute(secretary, absent)
 			},
 			[]string{
 				"minutes: Thành viên dự họp: 6/7",

@@ -84,7 +84,7 @@ func (m *recordedMeeting) recorderStep() {
 		m.enter(meeting.RecordConclusion{Item: item, Text: m.uniqueText("conclusion")})
 	case "reopen":
 		if m.state.Phase == meeting.Closed {
-			m.enter(meeting.Reopen{})
+			m.enter(meeting.Reopen{ContinuesSitting: pick(m.randomMeeting, false, true)})
 		} else if len(m.state.Sittings) > 0 {
 			_ = m.tryCommand(m.state.Presiding, meeting.Close{})
 		}

@@ -310,11 +310,15 @@ func (v Vote) percent(n int) string {
 
 // correctionTexts describes the earlier results that were corrected.
 func (v Vote) correctionTexts() (out []string) {
+	earlier := "Kết quả công bố trước đó"
+	if v.Voting.Sitting > 0 { // a secretary entered the count, and the room may never have heard her mistake
+		earlier = "Kết quả ghi trước đó"
+	}
+
 	for _, c := range v.Voting.Corrections {
-		out = append(out,
-			fmt.Sprintf("Đã đính chính lúc %s, %s. Kết quả công bố trước đó: %s. Lý do: %s.", datefmt.LongTime(c.At.In(v.Zone)),
-				datefmt.LongDate(c.At.In(v.Zone)), v.earlierResultText(c.Result), strings.TrimRight(c.Reason, ". ")),
-		)
+		at := c.At.In(v.Zone)
+		out = append(out, fmt.Sprintf("Đã đính chính lúc %s, %s. %s: %s. Lý do: %s.",
+			datefmt.LongTime(at), datefmt.LongDate(at), earlier, v.earlierResultText(c.Result), strings.TrimRight(c.Reason, ". ")))
 	}
 	return out
 }

@@ -70,7 +70,11 @@ func (b *meetingRecordBuilder) trackLateEntry(e meeting.Event) {
 				delete(h.memberships, body.Person)
 			}
 		case meeting.MeetingReopened:
-			if i == len(b.sittings)-1 { // as if the meeting had stayed closed
+			switch {
+			case i < len(b.sittings)-1:
+			case body.ContinuesSitting:
+				h.ended = false
+			default: // as if the meeting had stayed closed
 				h.stateWithLatestReplies = b.state
 			}
 		case meeting.Described:

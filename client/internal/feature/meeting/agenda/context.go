@@ -383,6 +383,7 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	out.BreakEndsAt = s.ResumesAt
 	out.CancellationReason = s.Cancelled.Reason
 	out.CanReopen = s.Phase == meeting.Closed && c.WouldAcceptCommand(meeting.Reopen{})
+	out.CanContinueSitting = out.CanReopen && c.WouldAcceptCommand(meeting.Reopen{ContinuesSitting: true})
 
 	if s.AwaitsSitting() && (len(s.Sittings) == 0 || s.Rescheduled.At.After(s.Sittings[len(s.Sittings)-1].Ended)) {
 		out.Rescheduled = s.Rescheduled

@@ -172,6 +172,8 @@ type MeetingView struct {
 	CurrentItem         meeting.ItemID
 	// CanReopen means that the meeting is closed or cancelled, and that the user may take that back.
 	CanReopen bool
+	// CanContinueSitting means that the reopening may also take back the end of the last sitting.
+	CanContinueSitting bool
 	// CancellationReason is why the meeting was called off, or "". Rescheduled is the latest change of time or venue
 	// for the coming sitting, or zero.
 	CancellationReason string

@@ -248,18 +248,16 @@ func (svc *Service) AddAttendee(meetingID string, sitting int, p meeting.Partici
 		return people[at].Person, nil
 	}
 
-	hasSitting := sitting >= 1 && sitting <= len(c.State.Sittings)
-	if hasSitting && wasUnnamed {
-		x := c.State.RecordOfSitting(sitting)
-		x.Unnamed--
-		if err := svc.device.Submit(meetingID, meeting.RecordSitting{Entered: c.entered(), SittingRecorded: x}); err != nil {
-			return "", err
-		}
-	}
-
 	p.WholeMeetingGuest = true
+	hasSitting := sitting >= 1 && sitting <= len(c.State.Sittings)
 	if err := svc.device.Submit(meetingID, meeting.SetParticipant{Participant: p}); err != nil || !hasSitting {
 		return p.Person, err
 	}
-	return p.Person, svc.MarkPresent(meetingID, sitting, Correction{}, p.Person)
+	if err := svc.MarkPresent(meetingID, sitting, Correction{}, p.Person); err != nil || !wasUnnamed {
+		return p.Person, err
+	}
+
+	x := c.State.RecordOfSitting(sitting)
+	x.Unnamed--
+	return p.Person, svc.device.Submit(meetingID, meeting.RecordSitting{Entered: c.entered(), SittingRecorded: x})
 }

@@ -34,7 +34,7 @@ func (svc *Service) RecordedTally(count Count) (ManualTallyView, error) {
 
 	roll := c.State.RollForCount(count.Item, v, count.Date)
 	roll.Unnamed = count.Unnamed
-	if count.Unnamed > c.State.Sittings[count.Date.Sitting-1].Unnamed {
+	if count.Unnamed > c.State.MaxUnnamedVoters(v, count.Date.Sitting) {
 		return ManualTallyView{}, device.NewError(meeting.MoreVotersThanAttendees)
 	}
 

@@ -11,8 +11,10 @@ import (
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -107,6 +109,11 @@ func (v *Page) menu() (out []widget.MenuItem) {
 
 func (v *Page) confirmReopening() {
 	reopen := meeting.Reopen{Sitting: v.view.SittingCount}
+	if v.view.CanContinueSitting {
+		v.askHowToReopen(reopen)
+		return
+	}
+
 	effect := i18n.T("reopen.closed_help")
 	if v.view.CancellationReason != "" {
 		effect = i18n.T("reopen.cancelled_help")
@@ -117,6 +124,23 @@ func (v *Page) confirmReopening() {
 		HelpText: i18n.Join("\n", effect, i18n.T("reopen.stays")),
 		YesLabel: i18n.T("reopen.submit"),
 	}, func() { v.Shell.ShowCommandResult(v.Device.Submit(v.MeetingID, reopen)) })
+}
+
+// askHowToReopen lets the user say whether the sitting that has just been closed goes on, or has really ended.
+func (v *Page) askHowToReopen(reopen meeting.Reopen) {
+	options := []string{i18n.T("reopen.same_sitting"), i18n.T("reopen.next_sitting")}
+	reopen.ContinuesSitting = true
+	choice := input.NewChoice(options, 0, func(index int) { reopen.ContinuesSitting = index == 0 })
+
+	v.Shell.ShowForm(shell.FormDialog{
+		Title:       i18n.T("reopen.ask"),
+		SubmitLabel: i18n.T("reopen.submit"),
+		Objects:     []fyne.CanvasObject{choice, widget.NewText(i18n.T("reopen.stays"), widget.StyleSecondary)},
+		Submit: func() bool {
+			v.Shell.ShowCommandResult(v.Device.Submit(v.MeetingID, reopen))
+			return true
+		},
+	})
 }
 
 func (v *Page) checkIn(meetingID string) {

@@ -29,3 +29,19 @@ func TestSecretaryReopensMeetingAndAdmitsGuest(t *testing.T) { // [C58]
 		apptest.ExpectEqual(r, "the guest is excluded", r.State().IsGuestExcluded(apptest.Guest), false)
 	})
 }
+
+func TestReopeningAtOnceAsksWhetherTheSittingGoesOn(t *testing.T) { // [C58]
+	for option, want := range map[string]meeting.Phase{"reopen.same_sitting": meeting.Open, "reopen.next_sitting": meeting.Adjourned} {
+		apptest.Run(t, func(r *apptest.Room) {
+			invite(r)
+			r.Do(apptest.Chair, meeting.OpenSitting{}, meeting.Close{})
+
+			w := r.Open(apptest.Secretary, apptest.Mouse)
+			goToMeeting(w)
+			w.TapInPageMenu(i18n.T("reopen.title"))
+			w.Tap(i18n.T(option))
+			w.Tap(i18n.T("reopen.submit"))
+			apptest.ExpectEqual(r, "the phase", r.State().Phase, want)
+		})
+	}
+}

@@ -180,7 +180,7 @@ func TestEveryProblemHasASentence(t *testing.T) {
 		meeting.OpenObjection, meeting.AbsentSpeaker, meeting.TextConflict, meeting.NoTimes, meeting.LongSitting, meeting.NoAttendance,
 		meeting.LateByTap, meeting.ItemNotConsidered, meeting.ItemUnfinished, meeting.NoConclusion, meeting.OnlyConclusion,
 		meeting.NoSpeaker, meeting.SpeechWithoutWords, meeting.VoteNotCounted, meeting.RollDiffers, meeting.FormerChair,
-		meeting.AdoptedButDropped,
+		meeting.AdoptedButDropped, meeting.TurnAfterSitting,
 	} {
 		if key := "record_review.problem." + string(kind); i18n.T(key) == key {
 			t.Errorf("%s has no translation", key)

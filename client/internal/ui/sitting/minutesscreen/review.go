@@ -211,7 +211,7 @@ func (v *reviewPage) remedies(group []minutes.Problem) (out []fyne.CanvasObject)
 		}
 	case meeting.TextConflict:
 		show("record_review.show", cmp.Or(p.Subject, conclusionBlock))
-	case meeting.NoSpeaker, meeting.SpeechWithoutWords:
+	case meeting.NoSpeaker, meeting.SpeechWithoutWords, meeting.TurnAfterSitting:
 		show("record_review.show", p.Subject)
 	}
 
