@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/entryfields"
+	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/pane"
@@ -23,6 +24,10 @@ import (
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
+
+// entriesPollInterval is how often the open page reads the entries again. The meeting list does not change with them during a
+// sitting, or while earlier ones are unread.
+const entriesPollInterval = 15 * time.Second
 
 var _ = shell.Handle(func(env shell.Env, to route.Entries) {
 	login := env.Device.CurrentLogin()
@@ -41,6 +46,7 @@ type entriesPage struct {
 	id              string
 	wasMeetingShown bool
 	facts           pane.Remote[protocol.Entries]
+	polledAt        time.Time
 	model           entriesModel
 	scroll          *widget.Scroll
 }
@@ -61,7 +67,9 @@ func (v *entriesPage) Close() {
 func (v *entriesPage) Model() any {
 	changedAt := v.model.ChangedAt
 	v.model = entriesModel{agenda.CurrentContext(v.Device, v.id).Entries(v.facts.Value.Facts, i18n.T), v.facts.Revision}
-	if v.facts.IsLoaded && !v.facts.IsPending() && v.facts.Err == nil && !changedAt.Equal(v.model.ChangedAt) {
+
+	isStale := clock.IsPollDue(&v.polledAt, entriesPollInterval) || !changedAt.Equal(v.model.ChangedAt)
+	if isStale && v.facts.IsLoaded && !v.facts.IsPending() && v.facts.Err == nil {
 		v.facts.Reload()
 	}
 	return v.model

@@ -79,3 +79,16 @@ func TestEnteredAttendanceIsNotShownAsTheMembersOwnAct(t *testing.T) {
 		w.ExpectText(i18n.T("entry.fact_attendance", 1))
 	})
 }
+
+func TestOpenEntriesFollowAChangeOfUnreadOnes(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		enterAbsenceOnPaper(r)
+		w := r.Open(apptest.Member)
+		w.Go(route.Entries{Meeting: apptest.MeetingID})
+		r.Wait(time.Minute)
+
+		r.Do(apptest.Secretary, meeting.GiveRSVP{Person: apptest.Member, Reply: meeting.Absent, Reason: "Nghỉ phép"})
+		r.Wait(time.Minute)
+		w.ExpectText("Nghỉ phép")
+	})
+}
