@@ -59,6 +59,12 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	out.ProjectorMode = s.ProjectorView
 	out.CanSetProjectorMode = c.WouldAcceptCommand(meeting.SetProjectorView{})
 	out.HasSeats = s.Seating.Shape != seating.NoSeatingPlan
+	for _, id := range s.Agenda {
+		if c.wasTakenWithoutStart(id) {
+			out.TakenWithoutStart = append(out.TakenWithoutStart, id)
+		}
+	}
+
 	out.DraftConclusions = c.ItemsWithDraftConclusion()
 	out.CanHandOverChair = slices.ContainsFunc(out.ChairCandidates, func(p device.PersonRow) bool {
 		return c.WouldCommandChangeState(meeting.PassChair{To: p.ID})
@@ -180,7 +186,7 @@ func (c meetingContext) nextAgendaStep() Step {
 // parent item is not returned if the given item is its last unfinished sub-item. A skipped heading is never returned.
 func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	open := func(id meeting.ItemID) bool {
-		if id == after || c.isSkippedHeading(id) {
+		if id == after || c.isSkippedHeading(id) || c.wasTakenWithoutStart(id) {
 			return false
 		}
 		if state := c.State.Items[id].State; state != meeting.Suspended {
@@ -200,6 +206,11 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	}
 
 	return ""
+}
+
+// wasTakenWithoutStart reports whether the meeting has finished an item that nobody started, as far as the user's streams show.
+func (c meetingContext) wasTakenWithoutStart(id meeting.ItemID) bool {
+	return c.State.Items[id].State == meeting.Waiting && c.State.ItemOutcome(id) == meeting.Finished
 }
 
 // isSkippedHeading reports whether the next step goes directly to an item's sub-items. The user must be able to read the

@@ -73,6 +73,8 @@ type ItemToReturnTo struct {
 // ConsoleView is the view model of the chair's console. Secretaries who act for the chair also use this console.
 type ConsoleView struct {
 	agenda.MeetingView
+	// TakenWithoutStart lists the waiting items that the meeting has considered although nobody started them.
+	TakenWithoutStart []meeting.ItemID
 	// RepresentedChairName is the name of the chair for whom the user acts, or "".
 	RepresentedChairName string
 	// UserActsForChairWithoutConsent is true if the user gives the chair's commands without the chair's consent.

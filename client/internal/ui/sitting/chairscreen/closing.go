@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/sitting/chair"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/meeting"
@@ -17,20 +18,23 @@ const (
 )
 
 // closeMeetingConfirmation asks before the meeting is closed, and lists the unfinished items and votes, and unapproved conclusions.
-// earlierQuestions counts the questions that wait in items other than the running one.
-func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widget.Confirmation {
+func closeMeetingConfirmation(view chair.ConsoleView) widget.Confirmation {
+	items := view.Items
+	earlierQuestions := view.Waiting.QuestionsElsewhere
+
 	var waiting, suspended, unapproved, undecided []agenda.ItemRow
 	for _, i := range items {
+		wasTaken := slices.Contains(view.TakenWithoutStart, i.ID)
 		switch {
 		case i.SubItemCount > 0 && slices.ContainsFunc(items, func(sub agenda.ItemRow) bool { return sub.IsCurrent && sub.Parent == i.ID }):
 			// The meeting is discussing this item through one of its sub-items.
-		case i.State == meeting.Waiting:
+		case i.State == meeting.Waiting && !wasTaken:
 			waiting = append(waiting, i)
 		case i.State == meeting.Suspended:
 			suspended = append(suspended, i)
 		}
 
-		wasOpened := i.IsCurrent || i.State == meeting.Done || i.State == meeting.Suspended
+		wasOpened := wasTaken || i.IsCurrent || i.State == meeting.Done || i.State == meeting.Suspended
 		if wasOpened && slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided }) {
 			undecided = append(undecided, i)
 		}

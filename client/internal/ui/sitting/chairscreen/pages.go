@@ -299,7 +299,7 @@ func (s *Screen) confirmEndSitting() {
 
 func (s *Screen) confirmCloseMeeting() {
 	s.Shell.Confirm(
-		s.withWaitingPeople(closeMeetingConfirmation(s.view.Items, s.view.Waiting.QuestionsElsewhere)),
+		s.withWaitingPeople(closeMeetingConfirmation(s.view)),
 		func() { s.closePagesAndShowResult(s.Chair.SubmitForSitting(s.meetingID, meeting.Close{})) },
 	)
 }

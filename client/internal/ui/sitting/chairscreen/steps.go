@@ -142,7 +142,7 @@ func (s *Screen) stepConfirmation(step chair.Step) widget.Confirmation {
 	q := widget.Confirmation{Title: nextStepButtonLabel(step) + "?", YesLabel: nextStepButtonLabel(step)}
 	switch step.Kind {
 	case chair.StepCloseMeeting:
-		return closeMeetingConfirmation(s.view.Items, s.view.Waiting.QuestionsElsewhere)
+		return closeMeetingConfirmation(s.view)
 	case chair.StepPublishMeeting:
 		q.Title = i18n.T("desk.publish_ask")
 	}
