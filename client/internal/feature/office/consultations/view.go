@@ -112,6 +112,8 @@ type Member struct {
 	// IsEntered is true if a secretary entered the answer that counts. Scans, which only secretaries get, are those of the papers.
 	IsEntered bool
 	Scans     []entry.Scan
+	// PaperDate and LatePaperDate are the dates of the papers from which Answer and LateAnswer were entered, or zero.
+	PaperDate, LatePaperDate time.Time
 	// CanEnterAnswer is true if the user may enter or correct the member's answer on paper.
 	CanEnterAnswer bool
 }
@@ -304,6 +306,8 @@ func (m *Member) fillPaperAnswer(c agenda.MeetingContext) {
 	m.CanEnterAnswer = s.People[c.Me].HasRole(meeting.Secretary) && m.ID != c.Me && s.People[m.ID].Member &&
 		(s.ConsultationStage() == meeting.StageOpen || s.ConsultationStage() == meeting.StageClosed)
 
+	m.PaperDate = s.AnswerEntry(m.Answer).At
+	m.LatePaperDate = s.AnswerEntry(m.LateAnswer).At
 	for _, a := range []secretariat.Answer{m.Answer, m.LateAnswer} {
 		if len(a.Ballots) > 0 && a.EnteredBy == "" {
 			m.CanEnterAnswer = false

@@ -223,8 +223,8 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 	h := widget.PageHeader{Title: v.Title()}
 
 	objects := slices.Concat(
-		buildAnswer(v.Env, v.id, v.model.questions, m.Answer),
-		buildAnswer(v.Env, v.id, v.model.questions, m.LateAnswer),
+		buildAnswer(v.Env, v.id, v.model.questions, m.Answer, m.PaperDate),
+		buildAnswer(v.Env, v.id, v.model.questions, m.LateAnswer, m.LatePaperDate),
 	)
 	if len(objects) == 0 {
 		objects = append(objects, secondaryText(i18n.T("consultation.not_answered")))

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"fyne.io/fyne/v2"
@@ -23,6 +24,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/official/signscreen"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
@@ -242,7 +244,7 @@ func (v *page) buildOwnAnswers() []fyne.CanvasObject {
 		return nil
 	}
 
-	out := buildAnswer(v.Env, v.id, c.Questions, c.LateAnswer)
+	out := buildAnswer(v.Env, v.id, c.Questions, c.LateAnswer, time.Time{})
 	button := func(key string, icon icons.Name, action func()) *widget.Button {
 		return widget.NewButton(i18n.T(key), widget.ButtonTinted, action).WithIcon(icon)
 	}
@@ -277,21 +279,16 @@ func (v *page) sign() {
 	})
 }
 
-// buildAnswer shows a whole answer with its files, or nothing if it is zero.
-func buildAnswer(env shell.Env, id string, questions []consultations.Question, answer secretariat.Answer) []fyne.CanvasObject {
+// buildAnswer shows a whole answer with its files, or nothing if it is zero. paperDate is zero unless the user knows the date of
+// the paper from which it was entered.
+func buildAnswer(
+	env shell.Env, id string, questions []consultations.Question, answer secretariat.Answer, paperDate time.Time,
+) []fyne.CanvasObject {
 	if len(answer.Ballots) != len(questions) || len(questions) == 0 {
 		return nil
 	}
 
-	titleKey := "consultation.answer_of"
-	if answer.Late {
-		titleKey = "consultation.late_answer_of"
-	}
-
-	out := []fyne.CanvasObject{heading(i18n.T(titleKey, display.FormatDateTime(answer.At)))}
-	if answer.EnteredBy != "" {
-		out = append(out, secondaryText(i18n.T("consultation.entered")))
-	}
+	out := buildAnswerHeading(answer, paperDate)
 	for n, q := range questions {
 		out = append(out, widget.NewPanel(widget.Column(
 			8,
@@ -301,6 +298,30 @@ func buildAnswer(env shell.Env, id string, questions []consultations.Question, a
 	}
 
 	return append(out, buildAnswerFiles(env, id, answer)...)
+}
+
+func buildAnswerHeading(answer secretariat.Answer, paperDate time.Time) []fyne.CanvasObject {
+	receivedAt := display.FormatDateTime(answer.At)
+	title := i18n.T("consultation.answer_of", receivedAt)
+	if answer.Late {
+		title = i18n.T("consultation.late_answer_of", receivedAt)
+	}
+	if answer.EnteredBy == "" {
+		return []fyne.CanvasObject{heading(title)}
+	}
+
+	entered := i18n.T("consultation.entered_at", receivedAt)
+	paper := i18n.T("entry.fact_answer", datefmt.Date(paperDate.Local()))
+	switch {
+	case paperDate.IsZero():
+		entered = i18n.T("consultation.entered")
+	case answer.Late: // the time of the entry decides that, so it stays in the title
+		entered = display.JoinWithDots(paper, i18n.T("consultation.entered"))
+	default:
+		title = paper
+	}
+
+	return []fyne.CanvasObject{heading(title), secondaryText(entered)}
 }
 
 func buildAnswerFiles(env shell.Env, id string, answer secretariat.Answer) (out []fyne.CanvasObject) {
