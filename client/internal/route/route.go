@@ -223,8 +223,9 @@ func (r RecordedAttendance) Address() string { return "/meeting/" + r.Meeting }
 type Review struct {
 	Meeting string
 	Ref     meeting.OfficialRef
-	// Warnings returns other rows for the list. OnSubmit adds the button that submits the document. Both may be nil.
+	// Warnings returns those of the open document, which also knows its text. If it is nil, they follow from the meeting alone.
 	Warnings func() []officialdocs.Warning
+	// OnSubmit, unless it is nil, adds the button that submits the document.
 	OnSubmit func()
 }
 

@@ -54,8 +54,7 @@ func (s *Service) checkDeadlines(ctx context.Context, o openedDocument, t offici
 
 	for _, item := range items {
 		tasks := slices.DeleteFunc(slices.Clone(all), func(x task.Task) bool { return x.Source.Item != item })
-		isIssued := o.state.IsNoticeIssued(item) || (o.Ref.Type == official.Minutes && o.state.IsConclusionIssued(item))
-		if len(tasks) == 0 || isIssued {
+		if len(tasks) == 0 || !o.state.MustStateTaskDeadlines(o.Ref.Type, item) {
 			continue
 		}
 

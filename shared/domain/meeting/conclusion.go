@@ -286,6 +286,15 @@ func (s State) IsConclusionIssued(item ItemID) bool {
 	return slices.ContainsFunc(versions, official.Version.WasIssued)
 }
 
+// MustStateTaskDeadlines reports whether the minutes or the notice must print an item's conclusion with the deadlines that its tasks
+// have (SPEC [Z10]).
+func (s State) MustStateTaskDeadlines(kind official.Kind, item ItemID) bool {
+	if kind == official.Minutes {
+		return !s.IsConclusionIssued(item)
+	}
+	return !s.IsNoticeIssued(item)
+}
+
 func (s State) versionsCovering(item ItemID, kind official.Kind) []official.Version {
 	ref := OfficialRef{Type: kind}
 	if s.Items[item].Restricted {

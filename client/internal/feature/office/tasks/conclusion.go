@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/core/memo"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/text"
@@ -112,6 +113,13 @@ func (svc *Service) HasUnassignedTasks(meetingID string, item meeting.ItemID) bo
 func (svc *Service) HasOutdatedTasks(meetingID string, item meeting.ItemID) bool {
 	c, _ := svc.readConclusion(meetingID, item, svc.SavedConclusion(meetingID, item))
 	return !c.IsIssued && slices.ContainsFunc(c.Marks, task.Mark.IsOutdated)
+}
+
+// StatesOtherDeadline reports whether a document is refused because an item's conclusion states another deadline than its task.
+func (svc *Service) StatesOtherDeadline(meetingID string, kind official.Kind, item meeting.ItemID) bool {
+	c, _ := svc.readConclusion(meetingID, item, svc.SavedConclusion(meetingID, item))
+	state := svc.device.SessionView().Meetings[meetingID]
+	return state.MustStateTaskDeadlines(kind, item) && slices.ContainsFunc(c.Marks, task.Mark.StatesOtherDue)
 }
 
 // isOutdated is HasOutdatedTasks for one task. It is false while the task's item is not loaded.

@@ -17,6 +17,14 @@ type Warning struct {
 	Conclusion meeting.ItemID // the item whose conclusion has the remedy, or ""
 	// DoubtsResult is true if the document states a decision that may not have been taken. It matters until the issue.
 	DoubtsResult bool
+	// BlocksSubmission is true if the server would refuse to submit the document.
+	BlocksSubmission bool
+}
+
+// TaskChecker compares the tasks of an item with its conclusion. *tasks.Service implements it.
+type TaskChecker interface {
+	HasOutdatedTasks(meetingID string, item meeting.ItemID) bool
+	StatesOtherDeadline(meetingID string, kind official.Kind, item meeting.ItemID) bool
 }
 
 func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
@@ -104,8 +112,8 @@ func (v View) isOpenRecord() bool {
 }
 
 // Warnings returns the reasons why the document may be untrue. items is the agenda, and unsaved has the items whose conclusion
-// has unsaved text on this device.
-func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(meetingID string, item meeting.ItemID) bool) (out []Warning) {
+// has unsaved text on this device. If tasks is nil, they are not checked.
+func (v View) Warnings(items, unsaved []agenda.ItemRow, tasks TaskChecker) (out []Warning) {
 	add := func(key string, values []string) {
 		if len(values) > 0 {
 			out = append(out, Warning{Key: key, List: strings.Join(values, ", ")})
@@ -121,8 +129,13 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 			withUnsavedText = append(withUnsavedText, i.Number)
 		}
 
-		if hasOutdatedTasks(v.Meeting, i.ID) {
-			out = append(out, Warning{Key: "issuing.outdated_tasks", List: i.Number, Conclusion: i.ID})
+		if tasks == nil {
+			continue
+		}
+
+		isRefused := tasks.StatesOtherDeadline(v.Meeting, v.Ref.Type, i.ID)
+		if isRefused || tasks.HasOutdatedTasks(v.Meeting, i.ID) {
+			out = append(out, Warning{Key: "issuing.outdated_tasks", List: i.Number, Conclusion: i.ID, BlocksSubmission: isRefused})
 		}
 	}
 

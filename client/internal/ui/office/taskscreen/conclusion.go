@@ -42,8 +42,8 @@ func LacksTasks(env shell.Env, meetingID string, item meeting.ItemID) bool {
 	return isLoaded && env.Tasks.HasUnassignedTasks(meetingID, item)
 }
 
-// HasOutdatedTasks reports whether a task of an item disagrees with its sentence in the conclusion, and the user may assign tasks.
-func HasOutdatedTasks(env shell.Env, meetingID string, item meeting.ItemID) bool {
+// hasOutdatedTasks reports whether a task of an item disagrees with its sentence in the conclusion, and the user may assign tasks.
+func hasOutdatedTasks(env shell.Env, meetingID string, item meeting.ItemID) bool {
 	return env.Tasks.CanAssignTasks() && env.Tasks.HasOutdatedTasks(meetingID, item)
 }
 
@@ -71,7 +71,7 @@ func loadConclusionTasks(env shell.Env, meetingID string, item meeting.ItemID, r
 		set.People = g.People
 		set.SuggestedTasks = env.Tasks.SuggestConclusionTasks(meetingID, item)
 		set.BlankDraft = env.Tasks.NewItemTask(meetingID, item)
-		set.HasOutdated = HasOutdatedTasks(env, meetingID, item)
+		set.HasOutdated = hasOutdatedTasks(env, meetingID, item)
 	}
 
 	return set

@@ -1,6 +1,7 @@
 package officialscreen_test
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -155,6 +156,22 @@ func TestTwoDeadlinesAreNotSubmitted(t *testing.T) {
 			r.T.Errorf("%+v", x)
 		}
 		r.Official(official.Notice).Submit()
+	})
+}
+
+func TestReviewListsATaskThatDiffers(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openNoticeWithTask(r)
+		warning := i18n.T("issuing.outdated_tasks", "2")
+		concludeBudget(r, budgetConclusion+"\n"+strings.Replace(assignment, "hoàn thiện", "rà soát", 1))
+		w.Go(route.Review{Meeting: apptest.MeetingID, Ref: minutesRef, OnSubmit: func() {}})
+		w.ExpectText(warning)
+		w.ExpectNoText(i18n.T("record_review.must"))
+
+		r.DoTask(apptest.Chair, task.SetDue{Ref: task.Ref{Task: onlyTask(r).ID}, Step: "later", Due: "2026-12-20"})
+		w.ExpectText(warning, i18n.T("record_review.must"))
+		submit := cmp.Or(w.Button(i18n.T("issuing.submit_anyway")), w.Button(i18n.T("issuing.submit")))
+		apptest.ExpectEqual(r, "whether it can be submitted", submit.Enabled(), false)
 	})
 }
 

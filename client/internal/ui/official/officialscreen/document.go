@@ -18,7 +18,6 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/office/taskscreen"
 	"phonghop/client/internal/ui/official/issuingform"
 	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
@@ -96,10 +95,7 @@ func (v *document) load() documentModel {
 	}
 
 	v.vacancies = v.Official.Vacancies(v.meetingID)
-	unsaved := minutesscreen.UnsavedItems(v.Env, v.meetingID)
-	v.warnings = v.view.Warnings(v.Agenda.Meeting(v.meetingID).Items, unsaved, func(id string, item meeting.ItemID) bool {
-		return !v.isRewording && taskscreen.HasOutdatedTasks(v.Env, id, item)
-	})
+	v.warnings = minutesscreen.Warnings(v.Env, v.view, !v.isRewording)
 	return v.documentModel
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/official/officialdocs"
 	"phonghop/client/internal/feature/sitting/conclusions"
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
@@ -249,9 +250,18 @@ func (v *conclusionPage) openEditor() {
 	v.Shell.Window.Canvas().Focus(w.Field.Focusable())
 }
 
-// UnsavedItems returns the items that have a text on this device which the meeting lacks: one that was refused, or a draft of the
+// Warnings returns the reasons why a document may be untrue. Tasks are checked only if checksTasks is true and the user may assign them.
+func Warnings(env shell.Env, document officialdocs.View, checksTasks bool) []officialdocs.Warning {
+	var tasks officialdocs.TaskChecker
+	if checksTasks && env.Tasks.CanAssignTasks() {
+		tasks = env.Tasks
+	}
+	return document.Warnings(env.Agenda.Meeting(document.Meeting).Items, unsavedItems(env, document.Meeting), tasks)
+}
+
+// unsavedItems returns the items that have a text on this device which the meeting lacks: one that was refused, or a draft of the
 // conclusion that can still be saved.
-func UnsavedItems(env shell.Env, meetingID string) (out []agenda.ItemRow) {
+func unsavedItems(env shell.Env, meetingID string) (out []agenda.ItemRow) {
 	refused := env.Minutes.RefusedItems(meetingID)
 	for _, item := range env.Minutes.Items(meetingID) {
 		isUnsaved := slices.Contains(refused, item.ID)

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/official/officialdocs"
 	"phonghop/client/internal/feature/sitting/minutes"
 	"phonghop/client/internal/route"
@@ -21,6 +22,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/protocol"
 )
 
 var _ = shell.Handle(func(env shell.Env, r route.Review) {
@@ -46,10 +48,18 @@ func (v *reviewPage) Title() string { return i18n.T("record_review.title") }
 
 func (v *reviewPage) Model() any {
 	v.model = reviewModel{isLoaded: v.Minutes.State(v.route.Meeting).Exists(), problems: v.Minutes.Review(v.route.Meeting, v.route.Ref)}
-	if v.route.Warnings != nil {
-		v.model.warnings = v.route.Warnings()
-	}
+	v.model.warnings = v.warnings()
 	return v.model
+}
+
+func (v *reviewPage) warnings() []officialdocs.Warning {
+	if v.route.Warnings != nil {
+		return v.route.Warnings()
+	}
+
+	// Official.Document would displace the cached status of a document that is open below this page.
+	document := officialdocs.BuildView(agenda.CurrentContext(v.Device, v.route.Meeting), v.route.Ref, protocol.OfficialStatus{})
+	return Warnings(v.Env, document, true)
 }
 
 func (v *reviewPage) Draw() fyne.CanvasObject {
@@ -62,7 +72,11 @@ func (v *reviewPage) Draw() fyne.CanvasObject {
 		}
 	}
 	for _, w := range v.model.warnings {
-		others = append(others, v.buildWarning(w))
+		if w.BlocksSubmission {
+			blocking = append(blocking, v.buildWarning(w).WithColors(theme.NoticeBackground, ""))
+		} else {
+			others = append(others, v.buildWarning(w))
+		}
 	}
 
 	objects := slices.Concat(withHeading("record_review.must", blocking), withHeading("record_review.check", others))
@@ -92,7 +106,7 @@ func (v *reviewPage) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(header, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), footer)
 }
 
-func (v *reviewPage) buildWarning(w officialdocs.Warning) fyne.CanvasObject {
+func (v *reviewPage) buildWarning(w officialdocs.Warning) *widget.Panel {
 	column := widget.Column(6, widget.NewText(i18n.T(w.Key, w.List), widget.StyleBody))
 	if w.Conclusion != "" {
 		show := func() {

@@ -448,7 +448,7 @@ func (v *tab) NextStep() pane.Step {
 
 // Reminder names an item whose text could not be saved, or is empty.
 func (v *tab) Reminder() string {
-	if items := UnsavedItems(v.Env, v.meetingID); len(items) > 0 {
+	if items := unsavedItems(v.Env, v.meetingID); len(items) > 0 {
 		return i18n.T("proceedings.unsaved_in", items[0].Number)
 	}
 	return ""
