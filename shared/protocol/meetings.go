@@ -161,6 +161,8 @@ type (
 		OfficialAt time.Time `json:"official_at,omitzero"`
 		// HasUnreadEntries is true if a secretary has entered something for the caller that they have not read (SPEC [C51]).
 		HasUnreadEntries bool `json:"has_unread_entries,omitempty"`
+		// HasOpenObjections is true if the caller is a secretary, and an objection that they may read has no answer (SPEC [C51]).
+		HasOpenObjections bool `json:"has_open_objections,omitempty"`
 		// Consultation is set if the purpose is "opinion".
 		Consultation ConsultationStatus `json:"consultation,omitzero"`
 		// Official lists the meeting's official documents that wait for the caller or were issued recently.

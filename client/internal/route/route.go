@@ -232,6 +232,12 @@ type Review struct {
 // Address implements DeskRoute.
 func (r Review) Address() string { return "/meeting/" + r.Meeting }
 
+// Objections is the secretary's list of the objections in a meeting that have no answer.
+type Objections struct{ Meeting string }
+
+// Address implements DeskRoute.
+func (r Objections) Address() string { return "/meeting/" + r.Meeting }
+
 // PastMeeting is the form that writes up a meeting which was held without the program.
 type PastMeeting struct{}
 
@@ -296,6 +302,7 @@ func (TaskOrigin) isRoute()             {}
 func (Poll) isRoute()                   {}
 func (LibraryCopy) isRoute()            {}
 func (NewMeeting) isRoute()             {}
+func (Objections) isRoute()             {}
 func (Review) isRoute()                 {}
 func (PastMeeting) isRoute()            {}
 func (PollEditor) isRoute()             {}

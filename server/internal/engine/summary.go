@@ -38,6 +38,8 @@ type meetingSummaryBody struct {
 	OfficialAtByPerson map[string]time.Time `json:"official_at_by_person,omitempty"`
 	// WithUnreadEntries is meeting.State.PeopleWithUnreadEntries.
 	WithUnreadEntries []meeting.PersonID `json:"with_unread_entries,omitempty"`
+	// WithOpenObjections is meeting.State.SecretariesWithOpenObjections.
+	WithOpenObjections []meeting.PersonID `json:"with_open_objections,omitempty"`
 	// UnitInvitations maps each invited unit to the people whom it has named.
 	UnitInvitations map[org.UnitID][]roster.PersonID `json:"unit_invitations,omitempty"`
 	Preparers       preparers                        `json:"preparers,omitzero"`
@@ -76,6 +78,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		OfficialVersions:   officialSummaries(s),
 		OfficialAtByPerson: officialTimesByPerson(s),
 		WithUnreadEntries:  s.PeopleWithUnreadEntries(),
+		WithOpenObjections: s.SecretariesWithOpenObjections(),
 		UnitInvitations:    unitInvitationsOf(s),
 		Preparers:          preparersOf(s),
 		Confidential:       confidentialFilesOf(id, s),
@@ -151,6 +154,7 @@ func (b meetingSummaryBody) summaryForPerson(person string, stored StoredMeeting
 	out.RSVP = b.RSVPByPerson[person]
 	out.OfficialAt = b.OfficialAtByPerson[person]
 	out.HasUnreadEntries = slices.Contains(b.WithUnreadEntries, meeting.PersonID(person))
+	out.HasOpenObjections = slices.Contains(b.WithOpenObjections, meeting.PersonID(person))
 	out.Changed = stored.ChangedAt
 	out.Consultation.Answer = b.AnswerByPerson[person]
 

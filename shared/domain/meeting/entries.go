@@ -350,6 +350,28 @@ func (s State) PeopleWithUnreadEntries() (out []PersonID) {
 	return sortedPeople(out)
 }
 
+// SecretariesWithOpenObjections returns, sorted, the secretaries who may read an objection that has no answer.
+func (s State) SecretariesWithOpenObjections() (out []PersonID) {
+	if s.IsCancelled() {
+		return nil
+	}
+
+	isOpen := func(o secretariat.Objection) bool { return o.Answer == "" }
+	for _, item := range append([]ItemID{""}, s.Agenda...) {
+		if !slices.ContainsFunc(s.Secretariat[item].Objections, isOpen) {
+			continue
+		}
+
+		for who, p := range s.People {
+			if p.HasRole(Secretary) && s.MayRead(who, SecretariatStream(item)) {
+				out = append(out, who)
+			}
+		}
+	}
+
+	return sortedPeople(out)
+}
+
 func (s State) visitEntries(include func(PersonID) bool, visit func(EnteredFact)) {
 	for _, item := range append([]ItemID{""}, s.Agenda...) {
 		data := s.Secretariat[item]

@@ -160,6 +160,23 @@ func TestPersonReadsEntriesAndObjects(t *testing.T) { // [C51] [C56]
 	}
 }
 
+func TestOpenObjectionIsShownOnlyToSecretariesWhoSeeItsItem(t *testing.T) { // [C51]
+	w := newPastMeeting(t)
+	w.mustDo(t, secretary, turn("alpha", "n1", member, "Phản đối"))
+	w.mustDo(t, member, objectionToTurn("o1", "n1"))
+	if got := w.state.SecretariesWithOpenObjections(); !slices.Contains(got, secretary) || slices.Contains(got, chair) {
+		t.Errorf("for an open item: %v", got)
+	}
+
+	item := w.state.Items["alpha"]
+	item.Restricted = true
+	item.Audience = []meeting.PersonID{chair, member}
+	w.state.Items["alpha"] = item
+	if got := w.state.SecretariesWithOpenObjections(); len(got) > 0 {
+		t.Errorf("for a restricted item: %v", got)
+	}
+}
+
 func TestOwnActReplacesAnEntry(t *testing.T) { // [C51]
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.Publish{})

@@ -41,6 +41,7 @@ var (
 	ApprovePoll       = Kind{"inbox.approve_poll", icons.MessageSquareText}
 	CorrectPoll       = Kind{"inbox.correct_poll", icons.MessageSquareText}
 	ReadEntries       = Kind{"inbox.read_entries", icons.UserCheck}
+	AnswerObjection   = Kind{"inbox.answer_objection", icons.MessageSquareText}
 	ReadSchedule      = Kind{"inbox.read_schedule", icons.Clock}
 	ReadItem          = Kind{"inbox.read_item", icons.List}
 	ReadDocument      = Kind{"inbox.read_document", icons.FileText}
@@ -107,7 +108,9 @@ type Sources struct {
 // Build returns the rows: those about lost work first, then late ones, then by due date, then those without one. Equal
 // rows keep their order.
 func Build(s Sources) []Row {
-	rows := slices.Concat(s.roleRows(), s.officialRows(), s.pollRows(), s.meetingRows(), s.submissionRows(), s.taskRows(), s.updateRows())
+	rows := slices.Concat(
+		s.roleRows(), s.objectionRows(), s.officialRows(), s.pollRows(), s.meetingRows(), s.submissionRows(), s.taskRows(), s.updateRows(),
+	)
 	rank := func(r Row) int { return slices.Index([]bool{r.IsLate, !r.Due.IsZero(), true}, true) }
 	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Or(rank(a)-rank(b), a.Due.Compare(b.Due)) })
 	return append(s.lossRows(), rows...)
@@ -144,6 +147,25 @@ func (s Sources) roleRows() (out []Row) {
 
 	for _, r := range s.Meetings.List.RoomRequests {
 		out = append(out, Row{Kind: JoinRoom, Title: r.Name, Room: r.Room})
+	}
+
+	return out
+}
+
+func (s Sources) objectionRows() (out []Row) {
+	for _, list := range [][]protocol.MeetingSummary{s.Meetings.List.Meetings, s.Meetings.List.NonMeetings} {
+		for i := range list {
+			m := &list[i]
+			if !m.HasOpenObjections {
+				continue
+			}
+
+			row := Row{Kind: AnswerObjection, Title: m.Title, Route: route.Objections{Meeting: m.ID}}
+			if m.Purpose == string(meeting.ForOpinions) {
+				row.Route = route.Poll{ID: m.ID}
+			}
+			out = append(out, row)
+		}
 	}
 
 	return out

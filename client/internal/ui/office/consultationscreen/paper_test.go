@@ -47,7 +47,8 @@ func TestSecretaryEntersAPaperAnswerAndAnswersTheObjection(t *testing.T) {
 		w.Fill(i18n.T("entry.objection"), "Tôi đồng ý cả hai")
 		w.Tap(i18n.T("common.send"))
 
-		w = open(r, apptest.Secretary)
+		w = r.Open(apptest.Secretary)
+		w.Tap(i18n.Join(": ", i18n.T("inbox.answer_objection"), pollTitle))
 		w.ExpectText("Tôi đồng ý cả hai")
 		w.Tap(i18n.T("entry.reply"))
 		w.Fill(i18n.T("entry.reply_label"), "Đã nhập đúng theo phiếu")
