@@ -208,9 +208,14 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	return ""
 }
 
-// wasTakenWithoutStart reports whether the meeting has finished an item that nobody started, as far as the user's streams show.
+// wasTakenWithoutStart reports whether the meeting has finished an item that nobody started, as far as the user's streams show. A draft
+// conclusion alone does not show it, because secretaries prepare those before the item.
 func (c meetingContext) wasTakenWithoutStart(id meeting.ItemID) bool {
-	return c.State.Items[id].State == meeting.Waiting && c.State.ItemOutcome(id) == meeting.Finished
+	content := c.State.Contents[id]
+	conclusion, _ := content.Conclusion()
+	wasHeld := func(v meeting.Voting) bool { return c.State.SittingOfVote(v) > 0 && v.WasAnnounced() }
+	isDecided := !conclusion.ApprovedAt.IsZero() || slices.ContainsFunc(content.Votes, wasHeld)
+	return isDecided && c.State.Items[id].State == meeting.Waiting && c.State.ItemOutcome(id) == meeting.Finished
 }
 
 // isSkippedHeading reports whether the next step goes directly to an item's sub-items. The user must be able to read the

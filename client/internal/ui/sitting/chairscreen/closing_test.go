@@ -20,6 +20,8 @@ func TestConcludedItemIsNotOfferedAlthoughNobodyStartedIt(t *testing.T) {
 		)
 
 		w := r.Open(apptest.Chair)
+		w.ExpectText(i18n.T("chair.start_item", "3")) // the draft may have been prepared
+		r.Do(apptest.Chair, meeting.ApproveConclusion{Item: nextItem, Number: 1})
 		w.ExpectNoText(i18n.T("chair.start_item", "3"))
 		tap(w, "chair.close_meeting")
 		w.ExpectText(i18n.T("chair.close_ask"))

@@ -293,7 +293,8 @@ func TestChairChoosesWhatIsShown(t *testing.T) {
 		r.Do(apptest.Chair, meeting.ApproveConclusion{Item: budgetItem, Number: 1})
 		expectOnScreen(w, "10/12/2026", i18n.T("conclusion.approved"))
 
-		r.Do(apptest.Secretary, meeting.SetAudience{ID: budgetItem, Restricted: true, Audience: []meeting.PersonID{apptest.Reporter}})
+		audience := []meeting.PersonID{apptest.Chair, apptest.Reporter}
+		r.Do(apptest.Secretary, meeting.SetAudience{ID: budgetItem, Restricted: true, Audience: audience})
 		for _, view := range []meeting.ProjectorView{
 			meeting.ProjectorConclusion, meeting.ProjectorAgenda, meeting.ProjectorPage, meeting.ProjectorTitle, meeting.ProjectorAuto,
 		} {
