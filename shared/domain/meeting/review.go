@@ -28,7 +28,7 @@ const (
 	LongSitting        ProblemKind = "long_sitting"        // it lasted longer than MaxUsualSitting
 	NoAttendance       ProblemKind = "no_attendance"       // nothing is recorded about a member
 	LateByTap          ProblemKind = "late_by_tap"         // only the time of a tap says that a person missed the opening
-	FormerChair        ProblemKind = "former_chair"        // Person was recorded as presiding by mistake, which also recorded them as present
+	FormerChair        ProblemKind = "former_chair"        // Person is present only because they were recorded as presiding
 	ItemNotConsidered  ProblemKind = "item_not_considered" // and was neither postponed nor withdrawn
 	ItemUnfinished     ProblemKind = "item_unfinished"
 	AdoptedButDropped  ProblemKind = "adopted_but_dropped"  // the item was postponed or withdrawn, although a vote on it has passed

@@ -307,7 +307,7 @@ func TestDocumentsStateWhoAttended(t *testing.T) {
 		"counted in a vote, then found absent": {
 			func(s *meetingScript) {
 				s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "000000.")
-				absent := meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Absent, Reason: "Không đến", ConsentOf: chairman}
+				absent := meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Absent, Reason: "Nhầm", ConsentOf: chairman}
 				s.mustExecute(secretary, absent)
 			},
 			[]string{
