@@ -136,11 +136,8 @@ func (d *decision) setParticipant(c SetParticipant) error {
 		return newRefusal(IDAlreadyUsed, "chairman")
 	}
 
-	if old.HasRole(Secretary) && !p.HasRole(Secretary) && d.countSecretaries() == 1 {
-		return newRefusal(InUse, "last secretary")
-	}
-	if d.state.Presiding == p.Person && !p.HasRole(Chair) && d.state.isSittingInProgress() {
-		return newRefusal(InUse, "presiding")
+	if err := d.checkRolesCanEnd(old, p); err != nil {
+		return err
 	}
 	if p.HasRole(Projector) {
 		d.revokePresenterRole(p.Person)
@@ -203,11 +200,8 @@ func (d *decision) removeParticipant(who PersonID) error {
 	if !ok {
 		return nil
 	}
-	if p.HasRole(Secretary) && d.countSecretaries() == 1 {
-		return newRefusal(InUse, "last secretary")
-	}
-	if d.state.Presiding == who && d.state.isSittingInProgress() {
-		return newRefusal(InUse, "presiding")
+	if err := d.checkRolesCanEnd(p, Participant{Person: who}); err != nil {
+		return err
 	}
 
 	for _, i := range d.state.Items {
@@ -218,6 +212,17 @@ func (d *decision) removeParticipant(who PersonID) error {
 
 	d.revokePresenterRole(who)
 	d.emit("", ParticipantRemoved{who})
+	return nil
+}
+
+// checkRolesCanEnd refuses a change of a participant that leaves the meeting without a secretary, or its sitting without a chair.
+func (d *decision) checkRolesCanEnd(before, after Participant) error {
+	switch {
+	case before.HasRole(Secretary) && !after.HasRole(Secretary) && d.countSecretaries() == 1:
+		return newRefusal(InUse, "last secretary")
+	case d.state.Presiding == after.Person && !after.HasRole(Chair) && d.state.isSittingInProgress():
+		return newRefusal(InUse, "presiding")
+	}
 	return nil
 }
 
