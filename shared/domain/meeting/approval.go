@@ -39,7 +39,7 @@ func approverRank(p Participant) int {
 }
 
 // checkChairsKeepPower refuses a command with which somebody who may not approve takes that power from a chair, after the meeting has
-// decided something or a sitting has ended. It protects the chairs who were invited as such and are still on the roster: each of them
+// decided something or a sitting has ended. It protects the chairs who had the role before that and are still on the roster: each of them
 // for the meeting, and the last one for an item that has proceedings.
 func (d *decision) checkChairsKeepPower() error {
 	s := d.state
@@ -48,7 +48,7 @@ func (d *decision) checkChairsKeepPower() error {
 	}
 
 	chairs := slices.DeleteFunc(s.chairsWithOwnAccount(), func(who PersonID) bool {
-		return s.People[who].IsChairByRecord || d.actor.RemovedFromRoster[who]
+		return s.People[who].IsChairByRecord || s.People[who].IsLateChair || d.actor.RemovedFromRoster[who]
 	})
 	after := d.stateAfterEvents()
 	remaining := after.chairsWithOwnAccount()
@@ -78,7 +78,7 @@ func changesRolesOrAudience(e Event) bool {
 	return false
 }
 
-// hasResultOrEndedSitting reports whether a sitting has ended, a result was announced in one, or a conclusion was approved.
+// hasResultOrEndedSitting reports whether the meeting was reopened, a sitting has ended, a result was announced, or a conclusion was approved.
 func (s State) hasResultOrEndedSitting() bool {
 	if len(s.Sittings) == 0 {
 		return false
@@ -88,7 +88,8 @@ func (s State) hasResultOrEndedSitting() bool {
 		c, _ := s.Contents[item].Conclusion()
 		return !c.ApprovedAt.IsZero()
 	}
-	return !s.Sittings[0].Ended.IsZero() || s.hasVote(Voting.WasAnnounced) || slices.ContainsFunc(s.Agenda, hasApprovedConclusion)
+	hasEnded := !s.Sittings[0].Ended.IsZero() || s.WasReopened()
+	return hasEnded || s.hasVote(Voting.WasAnnounced) || slices.ContainsFunc(s.Agenda, hasApprovedConclusion)
 }
 
 // chairsWithOwnAccount returns, sorted, the chairs who have an account and are not secretaries.
@@ -166,11 +167,29 @@ func (s State) ApprovedVersion(item ItemID, subject string) (v OfficialVersion, 
 	return v, ok
 }
 
-// hasObjectionToApproval reports whether the approver has objected to the entry of their approval. No answer can replace an approval.
-func (o officialDecision) hasObjectionToApproval() bool {
-	return slices.ContainsFunc(o.state.Secretariat[o.ref.Item].Objections, func(x secretariat.Objection) bool {
-		return x.Fact == secretariat.FactApproval && x.Subject == ApprovalSubject(o.target)
+// IsApprovalDenied reports whether the approver of a version has objected to the entry of their approval on paper. No answer can replace an
+// approval, so such a version is not issued. It needs the secretaries' stream of the document's item.
+func (s State) IsApprovalDenied(ref OfficialRef, version int) bool {
+	subject := ApprovalSubject(official.Target{Type: ref.Type, Key: ref.Key, Version: version})
+	return slices.ContainsFunc(s.Secretariat[ref.Item].Objections, func(x secretariat.Objection) bool {
+		return x.Fact == secretariat.FactApproval && x.Subject == subject
 	})
+}
+
+// denyConclusions takes back the approval of the conclusions that were approved with a version, unless that has been issued.
+func (d *decision) denyConclusions(item ItemID, subject string) {
+	v, isDocument := d.state.ApprovedVersion(item, subject)
+	if !isDocument || v.WasIssued() {
+		return
+	}
+
+	for _, id := range d.state.ItemsConcludedIn(v.Ref) {
+		c, number := d.state.Contents[id].Conclusion()
+		wasApprovedWithIt := c.ApprovalEnteredBy != "" && c.ApprovedAt.Equal(v.Approved.At)
+		if wasApprovedWithIt && d.state.MaySeeItem(d.actor.Person, id) {
+			d.emit(id, ConclusionApprovalDenied{Number: number})
+		}
+	}
 }
 
 // awaitsPaperApproval reports whether a submitted document can be approved only on paper, because no approver has an account.

@@ -99,6 +99,9 @@ func TestApprovalOnPaper(t *testing.T) { // [C62] [O6]
 	facts := w.state.EntriesFor(chair)
 	fact := facts[slices.IndexFunc(facts, func(f meeting.EnteredFact) bool { return f.Fact == secretariat.FactApproval })]
 	w.mustDo(t, chair, meeting.ObjectToEntry{ID: "o1", Fact: fact.Fact, Subject: fact.Subject, Text: "Tôi chưa duyệt"})
+	if c, _ := w.state.Contents["alpha"].Conclusion(); !c.ApprovedAt.IsZero() || c.ApprovedBy != "" {
+		t.Errorf("after the objection, the conclusion is %+v", c)
+	}
 	for _, step := range []official.Step{official.StepNumber, official.StepScan} {
 		w.mustDoTrusted(t, secretary, w.officialCommandFor(secretary, minutesRef, step))
 	}

@@ -19,6 +19,7 @@ import (
 var itemEventKinds = append(floorEventKinds,
 	meeting.ConclusionRecorded{}.Kind(),
 	meeting.ConclusionApproved{}.Kind(),
+	meeting.ConclusionApprovalDenied{}.Kind(),
 	meeting.ItemDetailsSet{}.Kind(),
 	meeting.ItemReasonSet{}.Kind(),
 	meeting.DocumentAttached{}.Kind(),

@@ -81,6 +81,10 @@ type (
 		Number  int  `json:"number"`
 		OnPaper bool `json:"on_paper,omitempty"`
 	}
+	// ConclusionApprovalDenied makes a revision a draft again, because the chair has objected to the entry of its approval on paper.
+	ConclusionApprovalDenied struct {
+		Number int `json:"number"`
+	}
 )
 
 // Kind implements Command.
@@ -88,8 +92,9 @@ func (RecordConclusion) Kind() string  { return "conclusion.record" }
 func (ApproveConclusion) Kind() string { return "conclusion.approve" }
 
 // Kind implements Body. Event kinds are persisted and must never change.
-func (ConclusionRecorded) Kind() string { return "conclusion.recorded" }
-func (ConclusionApproved) Kind() string { return "conclusion.approved" }
+func (ConclusionRecorded) Kind() string       { return "conclusion.recorded" }
+func (ConclusionApproved) Kind() string       { return "conclusion.approved" }
+func (ConclusionApprovalDenied) Kind() string { return "conclusion.approval_denied" }
 
 var (
 	_ = declare(command[RecordConclusion]{decide: (*decision).recordConclusion, evenIf: closed})
@@ -119,7 +124,7 @@ func (c Content) revisionIndex(number int) int {
 	return slices.IndexFunc(c.Conclusions, func(r Conclusion) bool { return r.Number == number })
 }
 
-var _ = declareEvents(StreamItem, inItem(Content.applyConclusion), ConclusionRecorded{}, ConclusionApproved{})
+var _ = declareEvents(StreamItem, inItem(Content.applyConclusion), ConclusionRecorded{}, ConclusionApproved{}, ConclusionApprovalDenied{})
 
 func (c Content) applyConclusion(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
@@ -150,6 +155,16 @@ func (c Content) applyConclusion(e Event) (Content, bool) {
 		if b.OnPaper {
 			it.ApprovalEnteredBy = e.By
 		}
+	case ConclusionApprovalDenied:
+		at := c.revisionIndex(b.Number)
+		if at < 0 {
+			return c, false
+		}
+		c.Conclusions = slices.Clone(c.Conclusions)
+		it := &c.Conclusions[at]
+		it.ApprovedAt = time.Time{}
+		it.ApprovedBy = ""
+		it.ApprovalEnteredBy = ""
 	}
 
 	return c, true

@@ -496,6 +496,9 @@ func (d *decision) objectToEntry(c ObjectToEntry) error {
 	}
 
 	d.emitTo(SecretariatStream(c.Item), EntryObjected{ID: c.ID, Fact: c.Fact, Subject: c.Subject, Text: words})
+	if c.Fact == secretariat.FactApproval {
+		d.denyConclusions(c.Item, c.Subject)
+	}
 	return nil
 }
 

@@ -235,7 +235,7 @@ func (c IssueOfficial) decide(o officialDecision) error {
 		return newRefusal(BadState, "signatures")
 	case o.version.NeedsSignedScan():
 		return newRefusal(NeedsSignedScan, "scan")
-	case o.hasObjectionToApproval():
+	case o.state.IsApprovalDenied(o.ref, o.target.Version):
 		return newRefusal(NeedsReview, "objection")
 	case o.state.countUnissuedWithScan(o.version.Scan) > 1:
 		return newRefusal(InUse, "scan")

@@ -47,6 +47,8 @@ type Participant struct {
 	HasNoAccount bool `json:"has_no_account,omitempty"`
 	// IsChairByRecord marks a Chair role that RecordSitting has given, and takes back if the person turns out not to have presided.
 	IsChairByRecord bool `json:"is_chair_by_record,omitempty"`
+	// IsLateChair marks a Chair role that was given when the meeting already had results. A secretary can take it back (SPEC [C61]).
+	IsLateChair bool `json:"is_late_chair,omitempty"`
 }
 
 // IsGuest reports whether the participant is a guest of single items or of the whole meeting. A guest votes only if
@@ -119,7 +121,7 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	}
 
 	old, exists := d.state.People[p.Person]
-	p.IsChairByRecord = p.IsChairByRecord && old.IsChairByRecord // only RecordSitting sets it
+	p = d.state.withOriginOfChairRole(p)
 	if exists && old.equal(p) {
 		return nil
 	}
@@ -215,6 +217,14 @@ func (d *decision) removeParticipant(who PersonID) error {
 	return nil
 }
 
+// withOriginOfChairRole sets the marks that tell how a participant became a chair, whatever the sender has stated.
+func (s State) withOriginOfChairRole(p Participant) Participant {
+	old := s.People[p.Person]
+	p.IsChairByRecord = p.IsChairByRecord && old.IsChairByRecord
+	p.IsLateChair = p.HasRole(Chair) && (old.IsLateChair || (!old.HasRole(Chair) && s.hasResultOrEndedSitting()))
+	return p
+}
+
 // checkRolesCanEnd refuses a change of a participant that leaves the meeting without a secretary, or its sitting without a chair.
 func (d *decision) checkRolesCanEnd(before, after Participant) error {
 	switch {
@@ -272,6 +282,7 @@ func (p Participant) normalize() (Participant, error) {
 
 	p.WholeMeetingGuest = p.WholeMeetingGuest && p.Roles == nil && !p.Member
 	p.IsChairByRecord = p.IsChairByRecord && p.HasRole(Chair)
+	p.IsLateChair = false
 	return p, nil
 }
 
@@ -317,6 +328,7 @@ func (p Participant) equal(q Participant) bool {
 		p.WholeMeetingGuest == q.WholeMeetingGuest &&
 		p.HasNoAccount == q.HasNoAccount &&
 		p.IsChairByRecord == q.IsChairByRecord &&
+		p.IsLateChair == q.IsLateChair &&
 		slices.Equal(p.Roles, q.Roles)
 }
 

@@ -111,7 +111,8 @@ func (s State) canContinueLastSitting(now time.Time) bool {
 	}
 
 	last := s.Sittings[len(s.Sittings)-1]
-	return !last.IsTimeUnknown && now.Sub(last.Ended) < ContinueSittingWindow && s.People[s.Presiding].HasRole(Chair)
+	hasJustEnded := max(now.Sub(last.Ended), now.Sub(s.ClosedAt)) < ContinueSittingWindow // a secretary can change the first time
+	return hasJustEnded && !last.IsTimeUnknown && s.People[s.Presiding].HasRole(Chair)
 }
 
 // keepRecalls gives RecallNow to each document that the end of the meeting or of its item has recalled.

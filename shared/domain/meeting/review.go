@@ -192,6 +192,10 @@ func (s State) reviewVotes(id ItemID) (out []Problem) {
 // differsFromAttendance reports whether a vote was counted with other voters present than are recorded for its time. Somebody who came or
 // left while devices were voting may be counted either way.
 func (s State) differsFromAttendance(item ItemID, v Voting) bool {
+	if v.Roll.Unnamed > s.Sittings[s.SittingOfVote(v)-1].Unnamed+s.countNamedSince(v) {
+		return true
+	}
+
 	counted := v.Roll.Present()
 	recorded := s.atTimeOf(v).withCurrentHolders(item, Voting{Plan: v.Plan, Roll: v.Roll}).Present()
 	if v.Cause == ClosedByManualTally {

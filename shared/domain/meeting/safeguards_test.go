@@ -57,6 +57,7 @@ func TestSecretaryCannotTakeThePowerToApproveFromAChair(t *testing.T) {
 
 		w.mustDo(t, secretary, meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{chair, member}})
 		w.mustDo(t, secretary, withRoles(w, delegate, meeting.Chair))
+		w.mustDo(t, secretary, withRoles(w, delegate)) // it was the wrong person
 	}
 }
 
@@ -177,8 +178,11 @@ func TestReopeningCanContinueTheSittingThatWasJustClosed(t *testing.T) { // [C58
 		t.Errorf("%s, with the sittings %+v", s.Phase, s.Sittings)
 	}
 
+	wantRefusal(t, w, secretary, withRoles(w, viceChair), meeting.InUse)
+
 	w.mustDo(t, chair, meeting.Close{})
-	w.now = w.now.Add(meeting.ContinueSittingWindow)
+	w.now = minute(200)
+	w.mustDo(t, secretary, recordedSitting(1, 0, 199, chair))
 	wantRefusal(t, w, secretary, meeting.Reopen{ContinuesSitting: true}, meeting.BadState)
 }
 
@@ -239,5 +243,10 @@ func TestVoterFromTheCrowdCanBeNamedAfterTheCount(t *testing.T) { // [C55]
 	wantRefusal(t, w, secretary, withCrowd(48), meeting.MoreVotersThanAttendees)
 	if events := w.mustDo(t, secretary, count); len(events) != 0 {
 		t.Errorf("the same count again has the events %v", events)
+	}
+
+	w.mustDo(t, secretary, meeting.CorrectAttendance{Sitting: 1, Person: "hoa", As: attendance.Absent})
+	if got := problemsOfKind(w, meeting.RollDiffers); len(got) != 1 {
+		t.Errorf("with fewer attendees than voters, the review has %v", got)
 	}
 }

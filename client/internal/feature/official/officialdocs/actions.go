@@ -76,6 +76,10 @@ func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 		wanted = append([]Action{ActionCorrect}, wanted...)
 	}
 
+	if v.IsApprovalDenied {
+		wanted = []Action{ActionCorrect}
+	}
+
 	for _, a := range wanted {
 		if at := slices.Index(other, a); at >= 0 {
 			main = append(main, a)

@@ -91,7 +91,9 @@ type View struct {
 	PaperApprovers []meeting.Participant
 	// Objections are those to the entry of this version's approval.
 	Objections []agenda.OpenObjection
-	mayApprove bool
+	// IsApprovalDenied means that this version cannot be issued because of such an objection, answered or not.
+	IsApprovalDenied bool
+	mayApprove       bool
 	// LacksTimestamp, LacksValidationData and Extension are as in official.Version.
 	LacksTimestamp, LacksValidationData bool
 	Extension                           official.Extension
@@ -352,6 +354,7 @@ func (v *View) fillApproval(c agenda.MeetingContext, version official.Version) {
 		v.PaperApprovers = slices.DeleteFunc(approvers, func(p meeting.Participant) bool { return p.Person == c.Me })
 	}
 
+	v.IsApprovalDenied = version.State == official.Approved && c.State.IsApprovalDenied(v.Ref, version.Version)
 	subject := meeting.ApprovalSubject(official.Target{Type: v.Ref.Type, Key: v.Ref.Key, Version: version.Version})
 	v.Objections = slices.DeleteFunc(c.OpenObjections(v.Ref.Item), func(o agenda.OpenObjection) bool { return o.Subject != subject })
 }

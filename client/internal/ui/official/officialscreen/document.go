@@ -193,6 +193,8 @@ func (v *document) buildNotices() []fyne.CanvasObject {
 	switch {
 	case v.busyKey != "":
 		add(widget.BannerInfo, i18n.T(v.busyKey))
+	case v.view.IsApprovalDenied:
+		add(widget.BannerNotice, i18n.Refusal("official_objection"))
 	case v.view.Outdated && v.view.Viewer.IsSecretary:
 		add(widget.BannerNotice, i18n.T("issuing.outdated"))
 	case v.view.Outdated:

@@ -81,5 +81,6 @@ func TestChairObjectsToAnEnteredApproval(t *testing.T) {
 		w.Fill(i18n.T("entry.reply_label"), "Sẽ trình lại")
 		w.Tap(i18n.T("common.send"))
 		w.ExpectNoText("Tôi chưa duyệt")
+		w.ExpectText(i18n.Refusal("official_objection"), i18n.T("issuing.correct"))
 	})
 }
