@@ -12,6 +12,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
 
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/uitest"
@@ -183,6 +184,7 @@ func TestLinesFitAndCoverTheText(t *testing.T) {
 
 func TestMouseSelects(t *testing.T) {
 	f := open(t, Block{ID: "a", Text: "một hai ba\nbốn"}, Block{ID: "b", Text: "năm sáu"}, Block{ID: "c", Text: "x", IsReadOnly: true})
+	skipWithoutMouse(t)
 	for _, want := range []string{"", "hai", "một hai ba"} {
 		f.mouseClick(Position{"a", 5}, 0)
 		expect(t, "selection", f.doc.selectedText(), want)
@@ -196,25 +198,38 @@ func TestMouseSelects(t *testing.T) {
 	f.page.Dragged(&fyne.DragEvent{PointEvent: f.pointAt(Position{"a", 11})})
 	f.page.DragEnd()
 	expect(t, "drag", f.doc.selectedText(), "bốn\nnăm s")
+}
 
+func skipWithoutMouse(t *testing.T) {
+	if render.IsMobileDriver() {
+		t.Skip("the mobile driver reports no mouse")
+	}
+}
+
+func TestTapBelowTheTextGoesToItsEditableEnd(t *testing.T) {
+	f := open(t, Block{ID: "a", Text: "một hai ba\nbốn"}, Block{ID: "b", Text: "năm sáu"}, Block{ID: "c", Text: "x", IsReadOnly: true})
 	f.window.Canvas().Unfocus()
 	test.TapCanvas(f.window.Canvas(), fyne.NewPos(30, 400))
 	expect(t, "a tap below the text", f.Cursor(), Position{"b", 7})
 	expect(t, "focus", f.HasFocus(), true)
 }
 
-func TestDragScrolls(t *testing.T) {
+func TestFingerDragScrolls(t *testing.T) {
 	f := open(t, longPage(30, 200)...)
 	f.SetCursor(Position{"0", 0})
 	f.page.Dragged(&fyne.DragEvent{Dragged: fyne.NewDelta(0, -20)})
 	f.page.DragEnd()
 	expect(t, "the offset after a finger", f.scroll.Offset.Y, 20)
 	expect(t, "selection", f.doc.hasSelection(), false)
+}
 
+func TestMouseDragScrollsAndSelects(t *testing.T) {
+	f := open(t, longPage(30, 200)...)
+	skipWithoutMouse(t)
 	f.mouseDown(Position{"1", 0}, 0)
 	f.page.Dragged(&fyne.DragEvent{PointEvent: fyne.PointEvent{AbsolutePosition: fyne.NewPos(100, 600)}})
 	f.page.DragEnd()
-	expect(t, "a mouse below the view scrolls and selects", f.scroll.Offset.Y > 20 && f.doc.hasSelection(), true)
+	expect(t, "a mouse below the view scrolls and selects", f.scroll.Offset.Y > 0 && f.doc.hasSelection(), true)
 }
 
 func TestClipboardSpansBlocks(t *testing.T) {

@@ -85,7 +85,7 @@ func TestSpeakerFromTheCrowdIsCountedOnceAtTheSittingOfTheTurn(t *testing.T) {
 		for range 2 { // the second time, he is on the list
 			clickName(w, i18n.T("proceedings.other_person"))
 			w.Fill(i18n.T("proceedings.person"), villagerName)
-			w.PressKey(fyne.KeyReturn)
+			pressKey(w, fyne.KeyReturn)
 		}
 
 		expectTurns(r, apptest.ReportItem, villagerName+": Xin hỗ trợ xi măng.")

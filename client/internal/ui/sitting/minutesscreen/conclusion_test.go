@@ -76,9 +76,9 @@ func TestConclusionEditorInsertsSnippetsAndKeepsItsDraft(t *testing.T) {
 		w := r.Open(apptest.Secretary)
 		w.Go(conclusionPage)
 
-		w.Type("Thống nhất.") // the field has the focus
+		typeText(w, "Thống nhất.") // the field has the focus
 		w.Tap(result)
-		w.Type(" Giao ")
+		typeText(w, " Giao ")
 		w.Tap("Lê Thu Hà")
 		want := "Thống nhất.\n" + i18n.T("conclusion.vote", "Thông qua dự toán", result) + " Giao Lê Thu Hà, Giám đốc Sở Tài chính"
 		expectFieldText(w, conclusionField(w), want)

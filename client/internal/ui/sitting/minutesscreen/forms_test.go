@@ -29,10 +29,10 @@ func recordVote(w *apptest.Window, question string, counts ...string) {
 	if w.Shows(i18n.T("proceedings.other_vote")) {
 		w.Tap(i18n.T("proceedings.other_vote"))
 	}
-	w.Type(question)
-	w.PressKey(fyne.KeyReturn)
+	typeText(w, question)
+	pressKey(w, fyne.KeyReturn)
 	fillCounts(w, counts...)
-	w.PressKey(fyne.KeyReturn)
+	pressKey(w, fyne.KeyReturn)
 }
 
 func fillCounts(w *apptest.Window, counts ...string) {
@@ -69,14 +69,14 @@ func TestPastMeetingOfThreeItemsTakesFewClicks(t *testing.T) {
 				click(func() { clickName(w, title) })
 			}
 			click(func() { clickName(w, "Lò Văn Pản") })
-			w.Type("Đề nghị. ")
+			typeText(w, "Đề nghị. ")
 			mention(w, "sen")
-			w.Type("Nhất trí.")
+			typeText(w, "Nhất trí.")
 			if i == 2 {
 				click(func() { recordVote(w, "Thu mỗi hộ 50.000 đồng", "41", "1", "2") })
 			}
 			click(func() { w.Tap(i18n.T("conclusion.title")) })
-			w.Type("Thống nhất.")
+			typeText(w, "Thống nhất.")
 		}
 
 		r.Wait(timeToSave)

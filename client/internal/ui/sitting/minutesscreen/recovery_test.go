@@ -38,13 +38,13 @@ func TestTurnsKeepTheirSpeakersAndLaterWordsAfterARestore(t *testing.T) { // [R9
 		r.OpenSitting()
 		w := openTab(r)
 		clickName(w, viceName)
-		w.Type("Một.")
+		typeText(w, "Một.")
 		expectTurns(r, item, viceName+": Một.")
 		backup := r.Backup()
 
-		w.Type(" Hai.")
+		typeText(w, " Hai.")
 		clickName(w, memberName)
-		w.Type("Ba.")
+		typeText(w, "Ba.")
 		restoreServer(r, w, backup)
 
 		expectTurns(r, item, viceName+": Một. Hai.", memberName+": Ba.")
@@ -72,8 +72,8 @@ func TestWordsSurviveARestoreThatLosesTheirSpeaker(t *testing.T) { // [R9]
 		backup := r.Backup()
 		w := openTab(r)
 		mention(w, "Ông Lò Văn Pản")
-		w.PressKey(fyne.KeyReturn)
-		w.Type("Xin hỗ trợ xi măng.")
+		pressKey(w, fyne.KeyReturn)
+		typeText(w, "Xin hỗ trợ xi măng.")
 		expectTurns(r, item, "Lò Văn Pản: Xin hỗ trợ xi măng.")
 
 		restoreServer(r, w, backup)
@@ -86,12 +86,12 @@ func TestEditAfterARestoreIsKeptBesideTheLostWords(t *testing.T) { // [R9] [C52]
 		r.OpenSitting()
 		w := openTab(r)
 		clickName(w, viceName)
-		w.Type("Mức phí")
+		typeText(w, "Mức phí")
 		expectTurns(r, item, viceName+": Mức phí")
 		backup := r.Backup()
 
 		id := r.State().Secretariat[item].Notes[0].ID
-		w.Type(" 15")
+		typeText(w, " 15")
 		restoreServer(r, w, backup,
 			meeting.WriteNote{Item: item, Note: id, Text: "Mức phí 20", Replaces: text.BaseOf("Mức phí")},
 			meeting.PlaceNote{Item: item, Note: id, Placement: meeting.Placement{Speaker: apptest.Member}},
@@ -108,15 +108,15 @@ func TestUnsentWordsKeepTheirSpeakerWhenAnotherSecretaryRemovesTheTurn(t *testin
 		other := addSecondSecretary(r)
 		w := openTab(r)
 		clickName(w, viceName)
-		w.Type("Một.")
+		typeText(w, "Một.")
 		clickName(w, memberName)
-		w.Type("Hai.")
+		typeText(w, "Hai.")
 		r.Wait(timeToSave)
 
 		note := r.State().Secretariat[item].Notes[1]
-		w.Type(" Ba.")
+		typeText(w, " Ba.")
 		r.Do(other, meeting.RemoveNote{Item: item, Note: note.ID, Replaces: text.BaseOf(note.Text)})
-		w.Type(" Bốn.")
+		typeText(w, " Bốn.")
 		expectTurns(r, item, viceName+": Một.", memberName+": Hai. Ba. Bốn.")
 	})
 }
@@ -132,7 +132,7 @@ func TestUnsentWordsCanBeCopiedWhenAnotherSecretaryRemovesTheItem(t *testing.T) 
 		w := openTab(r)
 		clickName(w, "4. Làm đường")
 		clickName(w, viceName)
-		w.Type(words)
+		typeText(w, words)
 
 		r.Do(other, meeting.RemoveItem{ID: "road"})
 		r.Wait(timeToSave)

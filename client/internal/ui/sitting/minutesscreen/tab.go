@@ -163,6 +163,7 @@ func (v *tab) mayFollowChair() bool {
 
 // openItem shows the page of an item, with the cursor after its last turn.
 func (v *tab) openItem(id meeting.ItemID) {
+	wasTyping := v.editor != nil && v.editor.HasFocus()
 	if v.editor != nil {
 		v.settleTasks()
 		v.Minutes.SaveTexts(v.meetingID)
@@ -180,7 +181,7 @@ func (v *tab) openItem(id meeting.ItemID) {
 	if turns := v.turns(); len(turns) > 0 {
 		v.editor.SetCursor(v.endOf(string(turns[len(turns)-1].ID)))
 	}
-	if !render.IsPhoneOrTablet() && v.page.CanWrite { // do not open the on-screen keyboard unasked
+	if (wasTyping || !render.IsPhoneOrTablet()) && v.page.CanWrite { // do not open the on-screen keyboard unasked
 		v.editor.Focus()
 	}
 }

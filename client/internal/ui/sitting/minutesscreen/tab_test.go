@@ -8,11 +8,14 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/driver/mobile"
 
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/textedit"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/meeting/agendascreen"
@@ -47,6 +50,31 @@ func showTab(w *apptest.Window) {
 
 func editorOf(w *apptest.Window) *textedit.Editor { return apptest.FindAll[*textedit.Editor](w)[0] }
 
+// tapFieldOnTablet focuses the editor, or the first field of a form that covers it. On a tablet, no screen opens the keyboard by itself.
+func tapFieldOnTablet(w *apptest.Window) {
+	_, isTyping := w.Canvas.Focused().(mobile.Keyboardable)
+	if !render.IsPhoneOrTablet() || isTyping {
+		return
+	}
+
+	if editors := apptest.FindAll[*textedit.Editor](w); len(editors) > 0 {
+		w.Act(editors[0].Focus)
+	} else {
+		field := apptest.FindAll[*input.TextField](w)[0]
+		w.Act(func() { w.Canvas.Focus(field.Focusable()) })
+	}
+}
+
+func typeText(w *apptest.Window, text string) {
+	tapFieldOnTablet(w)
+	w.Type(text)
+}
+
+func pressKey(w *apptest.Window, key fyne.KeyName) {
+	tapFieldOnTablet(w)
+	w.PressKey(key)
+}
+
 // clickName presses a name in the sidebar, which comes before the same name above a turn.
 func clickName(w *apptest.Window, name string) {
 	w.T.Helper()
@@ -66,8 +94,8 @@ func press(w *apptest.Window, key fyne.KeyName, modifier fyne.KeyModifier) {
 
 // mention types "@" and a query, and takes the first option.
 func mention(w *apptest.Window, query string) {
-	w.Type("@" + query)
-	w.PressKey(fyne.KeyReturn)
+	typeText(w, "@"+query)
+	pressKey(w, fyne.KeyReturn)
 }
 
 // turnsOf returns the saved turns of an item as "speaker: text", in their order.
@@ -96,15 +124,15 @@ func TestOneClickOnANameBeginsThatPersonsTurn(t *testing.T) {
 		w := openTab(r)
 
 		clickName(w, reporterName)
-		w.Type("Dự toán tăng 6,1%. ")
+		typeText(w, "Dự toán tăng 6,1%. ")
 		r.Wait(timeToSave) // saving trims the text
-		w.Type("Chi đầu tư chiếm 41%.")
+		typeText(w, "Chi đầu tư chiếm 41%.")
 		clickName(w, memberName)
 		clickName(w, viceName) // the first click was wrong
-		w.Type("Thu tiền đất còn thấp.")
-		w.PressKey(fyne.KeyReturn)
+		typeText(w, "Thu tiền đất còn thấp.")
+		pressKey(w, fyne.KeyReturn)
 		r.Wait(timeToSave)
-		w.Type("Cần thêm vốn.")
+		typeText(w, "Cần thêm vốn.")
 
 		expectTurns(r, item, reporterName+": Dự toán tăng 6,1%. Chi đầu tư chiếm 41%.", viceName+": Thu tiền đất còn thấp.\nCần thêm vốn.")
 		w.ExpectText(i18n.T("proceedings.saved"), i18n.T("proceedings.reports"))
@@ -132,15 +160,15 @@ func TestKeyboardAloneWritesTurnsAndTheConclusion(t *testing.T) {
 		w := openTab(r)
 
 		mention(w, "ha")
-		w.Type("Gửi về ha@xa.vn trước thứ sáu. ")
+		typeText(w, "Gửi về ha@xa.vn trước thứ sáu. ")
 		mention(w, "binh")
-		w.Type("Nhất trí.")
+		typeText(w, "Nhất trí.")
 		press(w, fyne.KeyUp, fyne.KeyModifierAlt)
 		press(w, fyne.KeyReturn, fyne.KeyModifierShortcutDefault)
-		w.Type("Thống nhất dự toán. ")
+		typeText(w, "Thống nhất dự toán. ")
 		mention(w, "noi dung 1")
 		mention(w, "tuong")
-		w.Type("Báo cáo đầy đủ.")
+		typeText(w, "Báo cáo đầy đủ.")
 
 		expectTurns(r, item, memberName+": Nhất trí.", reporterName+": Gửi về ha@xa.vn trước thứ sáu.")
 		expectTurns(r, apptest.ReportItem, chairName+": Báo cáo đầy đủ.")
@@ -171,15 +199,15 @@ func TestSelectionAcrossTurnsIsDeletedAndRestored(t *testing.T) {
 		w := openTab(r)
 		editor := editorOf(w)
 		clickName(w, reporterName)
-		w.Type("Một.")
+		typeText(w, "Một.")
 		from := editor.Cursor()
 		clickName(w, memberName)
-		w.Type("Hai.")
+		typeText(w, "Hai.")
 		both := []string{reporterName + ": Một.", memberName + ": Hai."}
 		expectTurns(r, item, both...)
 
 		w.Act(func() { editor.Select(from, editor.Cursor()) })
-		w.PressKey(fyne.KeyBackspace)
+		pressKey(w, fyne.KeyBackspace)
 		expectTurns(r, item, both[0])
 		w.Act(editorOf(w).Undo)
 		expectTurns(r, item, both...)
@@ -191,14 +219,14 @@ func TestFloorOnlyProposesASpeaker(t *testing.T) {
 		r.OpenSitting()
 		w := openTab(r)
 		clickName(w, viceName)
-		w.Type("Đang")
+		typeText(w, "Đang")
 		r.Wait(time.Second)
 		r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.Member})
-		w.Type(" nói dở.")
+		typeText(w, " nói dở.")
 		w.ExpectText(i18n.T("proceedings.proposed"))
 
 		clickName(w, memberName)
-		w.Type("Nhất trí.")
+		typeText(w, "Nhất trí.")
 		expectTurns(r, item, viceName+": Đang nói dở.", memberName+": Nhất trí.")
 		w.ExpectNoText(i18n.T("proceedings.proposed"))
 	})
@@ -210,7 +238,7 @@ func TestTypingOnAnEmptyPageGoesToTheSpeakerWhoHasTheFloor(t *testing.T) {
 		w := openTab(r)
 		r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.Member})
 		w.ExpectNoText(i18n.T("proceedings.no_speaker"))
-		w.Type("Nhất trí.")
+		typeText(w, "Nhất trí.")
 		expectTurns(r, item, memberName+": Nhất trí.")
 	})
 }
@@ -220,13 +248,13 @@ func TestChairsNextItemDoesNotTakeThePageFromAWriter(t *testing.T) {
 		r.OpenSitting()
 		w := openTab(r)
 		clickName(w, viceName)
-		w.Type("Đang")
+		typeText(w, "Đang")
 		r.Do(apptest.Chair, meeting.SetItemState{Item: apptest.ReportItem, To: meeting.Running})
-		w.Type(" nói dở.")
+		typeText(w, " nói dở.")
 
 		w.Tap(apptest.NextStep(i18n.T("agenda.item", "1")))
 		clickName(w, memberName)
-		w.Type("Nhất trí.")
+		typeText(w, "Nhất trí.")
 		expectTurns(r, item, viceName+": Đang nói dở.")
 		expectTurns(r, apptest.ReportItem, memberName+": Nhất trí.")
 	})
@@ -238,7 +266,7 @@ func TestTextSurvivesWithoutANetworkAndARestart(t *testing.T) {
 		w := openTab(r)
 		r.Disconnect()
 		clickName(w, viceName)
-		w.Type("Viết khi mất mạng.")
+		typeText(w, "Viết khi mất mạng.")
 		r.Wait(timeToSave)
 		w.ExpectText(i18n.T("proceedings.saved_here"))
 
@@ -255,11 +283,11 @@ func TestTwoVersionsOfOneTurnAreBothKept(t *testing.T) {
 		r.OpenSitting()
 		w := openTab(r)
 		clickName(w, viceName)
-		w.Type("Mức phí 15")
+		typeText(w, "Mức phí 15")
 		expectTurns(r, item, viceName+": Mức phí 15")
 
 		id := r.State().Secretariat[item].Notes[0].ID
-		w.Type(" nghìn")
+		typeText(w, " nghìn")
 		r.Do(apptest.Secretary, meeting.WriteNote{Item: item, Note: id, Text: "Mức phí 20", Replaces: text.BaseOf("Mức phí 15")})
 		r.Wait(timeToSave)
 
@@ -277,9 +305,9 @@ func TestTypingGoesOnAfterAVoteIsRecorded(t *testing.T) {
 		r.OpenSitting()
 		w := openTab(r)
 		clickName(w, viceName)
-		w.Type("Đề nghị")
+		typeText(w, "Đề nghị")
 		recordVote(w, "Thông qua", "3", "0", "0")
-		w.Type(" biểu quyết.")
+		typeText(w, " biểu quyết.")
 		expectTurns(r, item, viceName+": Đề nghị biểu quyết.")
 	})
 }
@@ -290,7 +318,7 @@ func TestSittingIncludesTheMinuteInWhichItEnded(t *testing.T) {
 		r.Wait(10*time.Minute + 20*time.Second)
 		w := openTab(r)
 		clickName(w, viceName)
-		w.Type("Hết ý kiến.")
+		typeText(w, "Hết ý kiến.")
 
 		w.Tap(i18n.T("proceedings.times"))
 		w.ExpectNoText(i18n.T("proceedings.closes"))
@@ -307,8 +335,8 @@ func TestBackspaceOnAnEmptyPageLeavesTheCursorInATurn(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		r.OpenSitting()
 		w := openTab(r)
-		w.PressKey(fyne.KeyBackspace)
-		w.Type("Ý kiến.")
+		pressKey(w, fyne.KeyBackspace)
+		typeText(w, "Ý kiến.")
 		expectTurns(r, item, ": Ý kiến.")
 	})
 }
@@ -318,15 +346,15 @@ func TestWordsNeverJoinAnotherSpeakerWhenTheirTurnIsRemoved(t *testing.T) {
 		r.OpenSitting()
 		w := openTab(r)
 		clickName(w, viceName)
-		w.Type("Một.")
+		typeText(w, "Một.")
 		clickName(w, memberName)
-		w.Type("Hai. @ng")
+		typeText(w, "Hai. @ng")
 		r.Wait(timeToSave)
 
 		note := r.State().Secretariat[item].Notes[1]
 		r.Do(apptest.Secretary, meeting.RemoveNote{Item: item, Note: note.ID, Replaces: text.BaseOf(note.Text)})
-		w.PressKey(fyne.KeyReturn) // the list of names was open
-		w.Type("Ba.")
+		pressKey(w, fyne.KeyReturn) // the list of names was open
+		typeText(w, "Ba.")
 		expectTurns(r, item, viceName+": Một.", ": Ba.")
 	})
 }
@@ -338,8 +366,8 @@ func TestCorrectionThatIsNotMadeLeavesTheConclusionApproved(t *testing.T) {
 		w := openTab(r)
 		announce := func() {
 			w.Tap(i18n.T("proceedings.correct"))
-			w.Type("Ghi nhầm")
-			w.PressKey(fyne.KeyReturn)
+			typeText(w, "Ghi nhầm")
+			pressKey(w, fyne.KeyReturn)
 			r.Wait(timeToSave)
 		}
 
@@ -349,7 +377,7 @@ func TestCorrectionThatIsNotMadeLeavesTheConclusionApproved(t *testing.T) {
 		w.ExpectText(i18n.T("conclusion.approved"))
 
 		announce()
-		w.Type(" Giao Sở Tài chính.")
+		typeText(w, " Giao Sở Tài chính.")
 		r.Wait(timeToSave)
 		conclusion, _ := r.State().Contents[item].Conclusion()
 		apptest.ExpectEqual(r, "the conclusion", conclusion.Text, "Thống nhất. Giao Sở Tài chính.")
@@ -361,7 +389,7 @@ func TestTurnIsMovedToAnotherItem(t *testing.T) {
 		r.OpenSitting()
 		w := openTab(r)
 		clickName(w, viceName)
-		w.Type("Về báo cáo.")
+		typeText(w, "Về báo cáo.")
 
 		press(w, fyne.KeyM, fyne.KeyModifierShortcutDefault)
 		w.Tap(i18n.T("proceedings.move_to_item"))
@@ -376,8 +404,8 @@ func TestPersonWithoutAnAccountIsNamed(t *testing.T) {
 		r.OpenSitting()
 		w := openTab(r)
 		mention(w, "Ông Lò Văn Pản, Trưởng thôn")
-		w.PressKey(fyne.KeyReturn)
-		w.Type("Xin hỗ trợ xi măng.")
+		pressKey(w, fyne.KeyReturn)
+		typeText(w, "Xin hỗ trợ xi măng.")
 
 		expectTurns(r, item, "Lò Văn Pản: Xin hỗ trợ xi măng.")
 		w.ExpectNoText(i18n.T("proceedings.mark_present"))
@@ -389,7 +417,7 @@ func TestSecretaryRecordsASittingThatNobodyTapped(t *testing.T) {
 		r.PublishMeeting()
 		w := openTab(r)
 		clickName(w, reporterName)
-		w.Type("Chủ tọa đã bắt đầu.")
+		typeText(w, "Chủ tọa đã bắt đầu.")
 		r.Wait(10 * time.Minute)
 
 		w.Tap(apptest.NextStep(i18n.T("proceedings.step_open")))
@@ -423,19 +451,20 @@ func TestProceedingsFitEveryDisplay(t *testing.T) {
 		r.Do(apptest.Member, meeting.RequestFloor{Item: item, Type: floor.NewPoint})
 		w := openTab(r)
 		clickName(w, reporterName)
-		w.Type("Dự toán thu năm 2027 là 48.350 tỷ đồng, tăng 6,1%. Chi đầu tư phát triển chiếm 41% tổng chi.")
+		typeText(w, "Dự toán thu năm 2027 là 48.350 tỷ đồng, tăng 6,1%. Chi đầu tư phát triển chiếm 41% tổng chi.")
 		r.Wait(16 * time.Minute)
 		clickName(w, viceName)
-		w.Type("Thu tiền sử dụng đất mới đạt 95,7% dự toán. Đề nghị Sở Xây dựng nêu rõ thời hạn đấu giá hai khu đất ở phường Vọng Hải.")
-		w.PressKey(fyne.KeyReturn)
-		w.Type("Cần bố trí thêm vốn sửa chữa trường mầm non.")
+		typeText(w, "Thu tiền sử dụng đất mới đạt 95,7% dự toán. ")
+		typeText(w, "Đề nghị Sở Xây dựng nêu rõ thời hạn đấu giá hai khu đất ở phường Vọng Hải.")
+		pressKey(w, fyne.KeyReturn)
+		typeText(w, "Cần bố trí thêm vốn sửa chữa trường mầm non.")
 		r.Wait(8 * time.Minute)
 		recordVote(w, "Thông qua nội dung trình Hội đồng nhân dân", "3", "0", "0")
 
 		w.Tap(i18n.T("conclusion.title"))
-		w.Type("Thống nhất dự toán ngân sách năm 2027 như Sở Tài chính trình.")
-		w.PressKey(fyne.KeyReturn)
-		w.Type("Giao đồng chí Lê Thu Hà hoàn thiện dự toán trước ngày 08 tháng 01 năm 2027.")
+		typeText(w, "Thống nhất dự toán ngân sách năm 2027 như Sở Tài chính trình.")
+		pressKey(w, fyne.KeyReturn)
+		typeText(w, "Giao đồng chí Lê Thu Hà hoàn thiện dự toán trước ngày 08 tháng 01 năm 2027.")
 		r.Wait(timeToSave)
 
 		uitest.SaveScreenshot(t, "proceedings", w.Canvas)

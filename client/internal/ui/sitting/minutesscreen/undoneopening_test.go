@@ -34,10 +34,10 @@ func TestQuestionOfAVoteIsRefusedAfterTheOpeningIsUndone(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		w := openTabAfterOpening(r)
 		w.Tap(i18n.T("proceedings.vote"))
-		w.Type("Thông qua")
+		typeText(w, "Thông qua")
 		undoOpening(r)
 
-		w.PressKey(fyne.KeyReturn)
+		pressKey(w, fyne.KeyReturn)
 		w.ExpectText(i18n.Refusal(string(meeting.NotFound)))
 		apptest.ExpectEqual(r, "the question", w.Field(i18n.T("proceedings.question")).Text(), "Thông qua")
 	})
@@ -47,12 +47,12 @@ func TestCountLeavesNoVoteAfterTheOpeningIsUndone(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		w := openTabAfterOpening(r)
 		w.Tap(i18n.T("proceedings.vote"))
-		w.Type("Thông qua")
-		w.PressKey(fyne.KeyReturn)
+		typeText(w, "Thông qua")
+		pressKey(w, fyne.KeyReturn)
 		fillCounts(w, "3", "0", "0")
 		undoOpening(r)
 
-		w.PressKey(fyne.KeyReturn)
+		pressKey(w, fyne.KeyReturn)
 		w.ExpectText(i18n.Refusal(string(meeting.NotFound)))
 		apptest.ExpectEqual(r, "the number of votes", len(r.State().Contents[apptest.ReportItem].Votes), 0)
 	})
@@ -68,8 +68,8 @@ func TestSpeakerIsAddedWithoutAttendanceAfterTheOpeningIsUndone(t *testing.T) {
 		w.ExpectText(i18n.T("proceedings.was_unnamed"))
 		undoOpening(r)
 
-		w.PressKey(fyne.KeyReturn)
-		w.Type("Xin hỗ trợ xi măng.")
+		pressKey(w, fyne.KeyReturn)
+		typeText(w, "Xin hỗ trợ xi măng.")
 		expectTurns(r, apptest.ReportItem, villagerName+": Xin hỗ trợ xi măng.")
 		apptest.ExpectEqual(r, "the number of sittings", len(r.State().Sittings), 0)
 	})
@@ -92,7 +92,7 @@ func TestOpenMenuRecordsTheSittingAnewAfterTheOpeningIsUndone(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		w := openTabAfterOpening(r)
 		clickName(w, viceName)
-		w.Type("Một.")
+		typeText(w, "Một.")
 		r.Wait(time.Minute)
 		press(w, fyne.KeyM, fyne.KeyModifierShortcutDefault)
 		undoOpening(r)
