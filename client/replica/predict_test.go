@@ -46,7 +46,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"consultation.answer_recorded", "consultation.linked", "consultation.exclusions_set",
 		"script.set", "speaker_clock.set", "attendance.corrected", "attendance.correction_explained",
 		"speaker.corrected", "note.placed", "sitting.recorded", "items.ordered",
-		"entry.made", "entry.objected", "objection.answered", "entries.read",
+		"entry.made", "entry.objected", "objection.answered", "entries.read", "conclusion.approval_denied",
 	}
 
 	for _, kind := range meeting.EventKinds() {

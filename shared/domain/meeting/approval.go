@@ -78,7 +78,7 @@ func changesRolesOrAudience(e Event) bool {
 	return false
 }
 
-// hasResultOrEndedSitting reports whether the meeting was reopened, a sitting has ended, a result was announced, or a conclusion was approved.
+// hasResultOrEndedSitting reports whether a sitting has ever ended, a result was announced, or a conclusion was approved.
 func (s State) hasResultOrEndedSitting() bool {
 	if len(s.Sittings) == 0 {
 		return false
