@@ -186,15 +186,22 @@ func (v *document) read(page int) {
 	}
 }
 
+// buildObjectionBanners shows the open objections to this version's approval, and that it cannot be issued after one.
+func (v *document) buildObjectionBanners() []fyne.CanvasObject {
+	out := entryfields.ObjectionBanners(v.Env, v.meetingID, v.view.Objections)
+	if v.view.IsApprovalDenied {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.Refusal("official_objection"), "", nil))
+	}
+	return out
+}
+
 // buildNotices returns the banners that the user must see before acting.
 func (v *document) buildNotices() []fyne.CanvasObject {
-	out := append(v.buildConclusionsBanner(), entryfields.ObjectionBanners(v.Env, v.meetingID, v.view.Objections)...)
+	out := append(v.buildConclusionsBanner(), v.buildObjectionBanners()...)
 	add := func(kind widget.BannerKind, text string) { out = append(out, widget.NewBanner(kind, text, "", nil)) }
 	switch {
 	case v.busyKey != "":
 		add(widget.BannerInfo, i18n.T(v.busyKey))
-	case v.view.IsApprovalDenied:
-		add(widget.BannerNotice, i18n.Refusal("official_objection"))
 	case v.view.Outdated && v.view.Viewer.IsSecretary:
 		add(widget.BannerNotice, i18n.T("issuing.outdated"))
 	case v.view.Outdated:
