@@ -191,6 +191,9 @@ func (p Person) Normalize() (Person, error) {
 		return p, &Refusal{"invalid", "person.honorific"}
 	}
 
+	if p.Sector != NoSector && !slices.Contains(Sectors(), p.Sector) {
+		return p, &Refusal{"invalid", "person.sector"}
+	}
 	if p.Order < 0 || p.Order > MaxOrder {
 		return p, &Refusal{"invalid", "person.order"}
 	}

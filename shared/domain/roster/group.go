@@ -40,6 +40,8 @@ var groupRoles = []GroupRole{
 type Group struct {
 	ID   GroupID `json:"id"`
 	Name string  `json:"name"`
+	// IsOfficial means that documents print Name, such as "Thường trực Đảng ủy", in place of the members (SPEC [U21]).
+	IsOfficial bool `json:"is_official,omitempty"`
 	// Members may include people who were later removed from the roster.
 	Members []GroupMember `json:"members"`
 }
@@ -95,7 +97,7 @@ func (c SetGroup) decide(s State, _ Actor) (events []Event, err error) {
 		return nil, err
 	}
 
-	if g.Name == old.Name &&
+	if g.Name == old.Name && g.IsOfficial == old.IsOfficial &&
 		slices.EqualFunc(g.Members, old.Members, func(a, b GroupMember) bool {
 			return a.Person == b.Person && slices.Equal(a.Roles, b.Roles)
 		}) {

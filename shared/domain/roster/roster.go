@@ -53,6 +53,8 @@ type Person struct {
 	Unit     string `json:"unit,omitempty"`
 	// Order is the rank in the order of precedence; lower values come first, and 0 (no rank) last.
 	Order int `json:"order,omitempty"`
+	// Sector is empty until somebody has confirmed it.
+	Sector Sector `json:"sector,omitempty"`
 	// Admin is true if the person holds the role Administrator. If Roles is empty, it stands for all roles.
 	Admin bool `json:"admin,omitempty"`
 	// Roles lists the roles of a person who holds some but not all. Read it with Has, and set it with WithRoles.
