@@ -415,10 +415,9 @@ func (r *Replica) predictEvents(sub *meetingSubscription, events []meeting.Event
 
 func (r *Replica) actor() meeting.Actor {
 	return meeting.Actor{
-		Person:            r.options.Person,
-		IsRoomSecretary:   r.roster.People[r.options.Person].IsSecretary(),
-		RemovedFromRoster: r.roster.RemovedPersonIDs,
-		Roster:            r.roster,
+		Person:          r.options.Person,
+		IsRoomSecretary: r.roster.People[r.options.Person].IsSecretary(),
+		Roster:          r.roster,
 	}
 }
 

@@ -39,6 +39,9 @@ type (
 		// Received lists, latest first, up to MaxReceived meetings in which the caller takes no part, but signs or receives an
 		// official document. The entries have only ID, Title, Starts and Official, which includes expired notices.
 		Received []MeetingSummary `json:"received,omitempty"`
+		// AwaitedHandovers lists, for an administrator, the people who have left and the dissolved units for whom a meeting or a task
+		// still waits. It has at most MaxAwaitedHandovers entries.
+		AwaitedHandovers []AwaitedHandover `json:"awaited_handovers,omitempty"`
 		// UnitInvitations counts the upcoming invitations for which the caller's units have named nobody.
 		UnitInvitations int `json:"unit_invitations,omitempty"`
 		// ExportRequests counts the requests to export the office that wait for the caller's approval.

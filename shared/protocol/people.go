@@ -15,7 +15,7 @@ const (
 	AcceptRoomRequest     Endpoint[None, None]                         = "PUT /v1/room-requests/{room}"
 	DeclineRoomRequest    Endpoint[None, None]                         = "DELETE /v1/room-requests/{room}"
 	AddPerson             Endpoint[CreatePersonRequest, roster.Person] = "POST /v1/people"
-	SavePerson            Endpoint[roster.Person, roster.Person]       = "PUT /v1/people/{person}"
+	SavePerson            Endpoint[roster.Person, roster.Person]       = "PUT /v1/people/{person}{?named_from,is_correction}"
 	RemovePerson          Endpoint[None, None]                         = "DELETE /v1/people/{person}"
 	SetPIN                Endpoint[ChangePINRequest, None]             = "PUT /v1/people/{person}/pin"
 	ListContacts          Endpoint[None, Contacts]                     = "GET /v1/contacts"

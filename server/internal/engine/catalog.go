@@ -130,7 +130,7 @@ func (c *Catalog) List(person string, purposes ...meeting.Purpose) []protocol.Me
 		}
 
 		if ok {
-			summary.Official = s.body.officialNoticesFor(person, now)
+			summary.Official = c.officialNoticesFor(s.body, person, now)
 			out = append(out, summary)
 		}
 	}

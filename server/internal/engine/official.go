@@ -12,11 +12,12 @@ import (
 // officialSummary is a numbered, an issued or the newest version in a meeting's summary.
 type officialSummary struct {
 	meeting.OfficialRef
-	Version int             `json:"version"`
-	State   official.State  `json:"state"`
-	Number  official.Number `json:"number,omitzero"`
-	Issuer  org.UnitID      `json:"issuer"`
-	Symbol  string          `json:"symbol,omitempty"`
+	Version    int             `json:"version"`
+	State      official.State  `json:"state"`
+	Number     official.Number `json:"number,omitzero"`
+	Issuer     org.UnitID      `json:"issuer"`
+	IssuerName string          `json:"issuer_name,omitempty"`
+	Symbol     string          `json:"symbol,omitempty"`
 	// Subject is empty for a document about a restricted item.
 	Subject string `json:"subject,omitempty"`
 	// MailedAt is official.Version.AnnouncedAt, if the version is sent by e-mail.
@@ -33,6 +34,7 @@ func officialSummaries(s meeting.State) (out []officialSummary) {
 				State:       v.State,
 				Number:      v.Number,
 				Issuer:      v.Issuing.Issuer,
+				IssuerName:  v.IssuerName,
 				Symbol:      v.Issuing.Symbol,
 				ScanChanges: len(v.ScanChanges),
 			}

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 )
 
@@ -21,6 +22,10 @@ const (
 type officialNotices struct {
 	meeting.OfficialRef
 	Groups []officialNoticeGroup `json:"groups,omitempty"`
+	// Unsigned has what meeting.DepartedSigner needs of a submitted or approved version. NewSigner is then the notice that the secretaries
+	// get in place of their usual one, if a signer has left.
+	Unsigned  official.Version    `json:"unsigned,omitzero"`
+	NewSigner officialNoticeGroup `json:"new_signer,omitzero"`
 }
 
 // awaitsLeader reports whether anybody is asked to approve or sign the document.
@@ -61,6 +66,7 @@ func officialNoticesOf(s meeting.State) (out []officialNotices) {
 		}
 
 		entry := officialNotices{OfficialRef: ref}
+		entry.addSigners(s)
 		for _, step := range slices.Sorted(maps.Keys(peopleByStep)) {
 			entry.Groups = append(entry.Groups, officialNoticeGroup{newOfficialNotice(s, ref, step), peopleByStep[step]})
 		}
@@ -69,6 +75,22 @@ func officialNoticesOf(s meeting.State) (out []officialNotices) {
 	}
 
 	return out
+}
+
+func (n *officialNotices) addSigners(s meeting.State) {
+	v := s.OfficialDocument(n.OfficialRef).Latest()
+	if v.State != official.Submitted && v.State != official.Approved {
+		return
+	}
+
+	n.Unsigned = official.Version{State: v.State, Signers: v.Signers, Number: v.Number, Scan: v.Scan, IsImported: v.IsImported}
+	n.Unsigned.Issuing = org.Issuing{Signer: v.Issuing.Signer, Capacity: v.Issuing.Capacity}
+	n.NewSigner.Notice = newOfficialNotice(s, n.OfficialRef, official.StepNewSigner)
+	for _, who := range slices.Sorted(maps.Keys(s.People)) {
+		if s.OfficialViewer(who, n.OfficialRef).IsSecretary && s.NextOfficialStep(who, n.OfficialRef, time.Time{}) != official.StepNone {
+			n.NewSigner.People = append(n.NewSigner.People, who)
+		}
+	}
 }
 
 // unsubmittedNoticesOf returns the notices about the documents that a closed meeting needs and nobody has submitted.
@@ -95,7 +117,7 @@ func unsubmittedNoticesOf(s meeting.State, closedAt time.Time) (out []officialNo
 			g.Notice.Until = closedAt.Add(unsubmittedNoticePeriod)
 		}
 
-		out = append(out, officialNotices{ref, []officialNoticeGroup{g}})
+		out = append(out, officialNotices{OfficialRef: ref, Groups: []officialNoticeGroup{g}})
 	}
 
 	return out
@@ -141,15 +163,28 @@ func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.S
 	}
 }
 
-// officialNoticesFor returns the notices that a person has at the given time.
-func (b meetingSummaryBody) officialNoticesFor(person string, now time.Time) (out []protocol.OfficialNotice) {
+// officialNoticesFor returns the notices that a person has at the given time, given who is in office today.
+func (c *Catalog) officialNoticesFor(b meetingSummaryBody, person string, now time.Time) (out []protocol.OfficialNotice) {
+	who := meeting.PersonID(person)
+	room := c.room()
+	today := org.DateOf(c.clock.Earliest())
+
 	for _, doc := range b.OfficialNotices {
+		hasLeft := room.StandingOn(who, today).HasLeft
+		_, hasDepartedSigner := meeting.DepartedSigner(doc.Unsigned, b.Body, room, today)
+		if hasDepartedSigner && !hasLeft && slices.Contains(doc.NewSigner.People, who) {
+			out = append(out, doc.NewSigner.Notice)
+			continue
+		}
+
 		for _, g := range doc.Groups {
-			if _, gets := slices.BinarySearch(g.People, meeting.PersonID(person)); gets {
+			_, gets := slices.BinarySearch(g.People, who)
+			if gets && meeting.StepOnDay(g.Notice.Step, false, hasLeft, hasDepartedSigner) == g.Notice.Step {
 				out = append(out, g.Notice)
 			}
 		}
 	}
+
 	return slices.DeleteFunc(out, func(n protocol.OfficialNotice) bool { return n.Step != official.StepRead && n.HasExpired(now) })
 }
 
@@ -160,7 +195,7 @@ func (c *Catalog) Received(person string) (out []protocol.MeetingSummary) {
 			continue
 		}
 
-		if notices := s.body.officialNoticesFor(person, time.Time{}); len(notices) > 0 {
+		if notices := c.officialNoticesFor(s.body, person, time.Time{}); len(notices) > 0 {
 			out = append(out, protocol.MeetingSummary{
 				ID:       id,
 				Title:    s.body.Title,

@@ -9,6 +9,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -100,17 +101,18 @@ func (r *Register) NumberRegister(year int) []protocol.RegisterEntry {
 			isOfYear := isNumbered && v.Number.Day().Year() == year
 			if isInFullList || isOfYear {
 				out = append(out, protocol.RegisterEntry{
-					Issuer:  v.Issuer,
-					Kind:    v.Type,
-					Number:  v.Number,
-					Symbol:  v.Symbol,
-					State:   v.State,
-					Meeting: id,
-					Title:   s.body.Title,
-					Subject: v.Subject,
-					Item:    string(v.Item),
-					Key:     v.Key,
-					Version: v.Version,
+					Issuer:     v.Issuer,
+					IssuerName: cmp.Or(v.IssuerName, r.room().Org.UnitOn(v.Issuer, org.Date(v.Number.Date)).Name),
+					Kind:       v.Type,
+					Number:     v.Number,
+					Symbol:     v.Symbol,
+					State:      v.State,
+					Meeting:    id,
+					Title:      s.body.Title,
+					Subject:    v.Subject,
+					Item:       string(v.Item),
+					Key:        v.Key,
+					Version:    v.Version,
 				})
 			}
 		}

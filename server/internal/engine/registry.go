@@ -324,7 +324,6 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 
 	room := reg.rosterActor.State()
 	c.Payload = cmd
-	c.Actor.RemovedFromRoster = room.RemovedPersonIDs
 	c.Actor.Roster = room
 
 	return actor.enqueueRequest(ctx, &c)

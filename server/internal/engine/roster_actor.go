@@ -143,6 +143,7 @@ func (ra *RosterActor) updateShownPositions() {
 	}
 
 	ra.positionsShownFor = today
+	ra.NotifyMeetingListChanged() // a term may have ended
 }
 
 func (ra *RosterActor) close() {
@@ -177,8 +178,10 @@ func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command
 
 func (ra *RosterActor) affectsMeetings(c roster.Command) bool {
 	switch c := c.(type) {
-	case roster.ChangeOrg, roster.SetHall:
+	case roster.ChangeOrg, roster.SetHall, roster.HandOver, roster.RemovePerson:
 		return true
+	case roster.LockPerson:
+		return ra.State().People[c.Person].Until != ""
 	case roster.SetPerson:
 		old, exists := ra.State().People[c.Person.ID]
 		if !exists {

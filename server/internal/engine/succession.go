@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -79,8 +80,9 @@ func (reg *Registry) ReassignOrphanedMeetings(ctx context.Context, remover roste
 func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roster.Person, include func(meetingSummaryBody) bool) error {
 	room := reg.rosterActor.State()
 	candidates := append([]roster.Person{room.People[remover.ID]}, room.SortedPeople()...)
-
-	i := slices.IndexFunc(candidates, roster.Person.IsSecretary)
+	i := slices.IndexFunc(candidates, func(p roster.Person) bool {
+		return p.IsSecretary() && room.StandingOn(p.ID, org.DateOf(reg.Now())).IsInOffice()
+	})
 	if i < 0 {
 		return nil // the next room secretary can take the meetings over
 	}
@@ -118,7 +120,7 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 			return actor.runOnActorGoroutine(ctx, func() {
 				actor.issueServerCommand(
 					fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()),
-					meeting.Actor{Person: successor.ID, IsServer: true, RemovedFromRoster: room.RemovedPersonIDs},
+					meeting.Actor{Person: successor.ID, IsServer: true, Roster: room},
 					meeting.Reassign{Successor: meeting.Participant{}.WithDetailsOf(successor), Removed: removed},
 				)
 				actor.commit()

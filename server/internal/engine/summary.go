@@ -43,6 +43,8 @@ type meetingSummaryBody struct {
 	// UnitInvitations maps each invited unit to the people whom it has named.
 	UnitInvitations map[org.UnitID][]roster.PersonID `json:"unit_invitations,omitempty"`
 	Preparers       preparers                        `json:"preparers,omitzero"`
+	// AwaitedHolders is meeting.State.AwaitedHolders.
+	AwaitedHolders []roster.Holder `json:"awaited_holders,omitempty"`
 	// Confidential lists the files that have handling rules.
 	Confidential []ConfidentialFile `json:"confidential,omitempty"`
 	Content      contentDigests     `json:"content,omitzero"`
@@ -81,6 +83,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		WithOpenObjections: s.SecretariesWithOpenObjections(),
 		UnitInvitations:    unitInvitationsOf(s),
 		Preparers:          preparersOf(s),
+		AwaitedHolders:     s.AwaitedHolders(),
 		Confidential:       confidentialFilesOf(id, s),
 		Content:            contentDigestsOf(s),
 		OfficialFiles:      officialFilesOf(s),

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 )
@@ -85,9 +86,8 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 	}
 
 	tasks, err := DecodeTasks(slices.Collect(maps.Values(found)))
-	structure := t.room().Org
 	for i := range tasks {
-		tasks[i] = tasks[i].WithUnitNames(structure)
+		tasks[i] = tasks[i].AsOf(t.room(), org.DateOf(t.clock.Earliest()))
 	}
 
 	if query.ForPublicReview {

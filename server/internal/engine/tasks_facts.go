@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -8,6 +9,7 @@ import (
 	"slices"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
@@ -22,10 +24,15 @@ type taskResolver struct {
 	catalog *Catalog
 }
 
+func (r *taskResolver) standing(person roster.PersonID) roster.Standing {
+	return r.room().StandingOn(person, org.DateOf(r.catalog.clock.Earliest()))
+}
+
 // taskActor returns a person's task permissions. Chairs and room secretaries may assign tasks on their own behalf. A
 // meeting's secretary may assign tasks on behalf of that meeting's chairs.
 func (r *taskResolver) taskActor(ctx context.Context, person roster.Person, c task.Command) (task.Actor, error) {
 	a := task.Actor{Person: person.ID, IsRoomSecretary: person.IsSecretary(), MayAssign: person.IsSecretary()}
+	a.HasLeft = r.standing(person.ID).HasLeft
 	if c, ok := c.(task.EnterResult); ok {
 		var err error
 		a.MayAssignFor, err = r.assignerRepresentedBy(ctx, person.ID, c.Task)
@@ -107,13 +114,13 @@ func (r *taskResolver) fillTrustedTaskFields(ctx context.Context, person roster.
 		if c.Helpers, err = r.fillHelpersFromRoster(c.Helpers); err != nil {
 			return c, err
 		}
-		return c, r.checkTaskSourceVisible(ctx, person.ID, c.Source)
+		return c, cmp.Or(r.checkPartiesInOffice(c), r.checkTaskSourceVisible(ctx, person.ID, c.Source))
 	case task.Reassign:
 		err = r.fillPartiesFromRoster("to", &c.To)
-		return c, err
+		return c, cmp.Or(err, r.checkMayTakeWork("to", c.To))
 	case task.Amend:
 		c.Helpers, err = r.fillHelpersFromRoster(c.Helpers)
-		return c, err
+		return c, cmp.Or(err, r.checkNewHelpers(ctx, c))
 	case task.TakeOver:
 		c.By.Person = person.ID
 		err = r.fillPartiesFromRoster("by", &c.By)
@@ -124,6 +131,36 @@ func (r *taskResolver) fillTrustedTaskFields(ctx context.Context, person roster.
 	}
 
 	return c, nil
+}
+
+// checkPartiesInOffice admits an assigner who has left only for a task of a meeting, which they gave while they presided.
+func (r *taskResolver) checkPartiesInOffice(c task.Assign) error {
+	if c.Source.Meeting == "" && r.standing(c.Assigner.Person).HasLeft {
+		return &meeting.Refusal{Code: meeting.OutOfOffice, What: "assigner"}
+	}
+	return r.checkMayTakeWork("people", append([]task.Party{c.Assignee}, c.Helpers...)...)
+}
+
+func (r *taskResolver) checkMayTakeWork(field string, parties ...task.Party) error {
+	if slices.ContainsFunc(parties, func(p task.Party) bool { return !r.standing(p.Person).MayTakeWork() }) {
+		return &meeting.Refusal{Code: meeting.OutOfOffice, What: field}
+	}
+	return nil
+}
+
+// checkNewHelpers lets a task keep a helper who has left, so that its description can still be changed.
+func (r *taskResolver) checkNewHelpers(ctx context.Context, c task.Amend) error {
+	if c.Task == "" || r.checkMayTakeWork("helpers", c.Helpers...) == nil {
+		return nil
+	}
+
+	rows, err := r.log.Tasks(ctx, TaskFilter{Task: string(c.Task)})
+	if err != nil || len(rows) == 0 {
+		return err
+	}
+
+	added := slices.DeleteFunc(slices.Clone(c.Helpers), func(p task.Party) bool { return slices.Contains(rows[0].People, string(p.Person)) })
+	return r.checkMayTakeWork("helpers", added...)
 }
 
 // filesOf returns the files that a command adds to a task.
@@ -225,7 +262,8 @@ func (t *Tasks) markPersonRemovedInOpenTasks(person roster.PersonID) error {
 	}
 
 	for _, row := range rows {
-		if err := t.markPersonRemoved(task.RemovePerson{Ref: task.Ref{Task: task.ID(row.TaskID)}, Person: person}); err != nil {
+		removal := task.RemovePerson{Ref: task.Ref{Task: task.ID(row.TaskID)}, Person: person}
+		if err := t.executeByServer(context.Background(), "", removal); err != nil {
 			return err
 		}
 	}
@@ -241,11 +279,14 @@ func (t *Tasks) runInBackground(f func()) {
 	})
 }
 
-func (t *Tasks) markPersonRemoved(c task.RemovePerson) error {
-	ctx := context.Background()
-	cmd := resolvedTaskCommand{actor: task.Actor{IsServer: true}, commandAsReceived: c, commandWithServerData: c}
+// executeByServer executes one of the server's own commands in the name of a person, who may be "". A refusal is a *meeting.Refusal.
+func (t *Tasks) executeByServer(ctx context.Context, by roster.PersonID, c task.Command) error {
+	cmd := resolvedTaskCommand{actor: task.Actor{Person: by, IsServer: true}, commandAsReceived: c, commandWithServerData: c}
 	return t.store.exclusively(ctx, func() error {
-		_, err := t.execute(ctx, CommandKey{}, cmd)
+		r, err := t.execute(ctx, CommandKey{}, cmd)
+		if err == nil && r.Code != "" {
+			err = &meeting.Refusal{Code: meeting.Code(r.Code), What: r.RefusalSubject}
+		}
 		return err
 	})
 }
@@ -286,13 +327,19 @@ func hasActiveRoleInTask(row TaskRow, person roster.PersonID) bool {
 	return isActive(t.Assigner) || isActive(t.Assignee) || t.IsHelper(person) || t.Clerk == person
 }
 
-// ListOpen returns all unfinished tasks, without their steps.
+// ListOpen returns all unfinished tasks, without their steps, as task.Task.AsOf gives them today.
 func (t *Tasks) ListOpen(ctx context.Context) ([]task.Task, error) {
 	rows, err := t.log.Tasks(ctx, TaskFilter{OnlyOpen: true})
 	if err != nil {
 		return nil, err
 	}
-	return DecodeTasks(rows)
+
+	open, err := DecodeTasks(rows)
+	for i := range open {
+		open[i] = open[i].AsOf(t.room(), org.DateOf(t.clock.Earliest()))
+	}
+
+	return open, err
 }
 
 // DaysOff returns the room's holiday calendar, used to count working days.

@@ -241,10 +241,9 @@ func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
 			return actor.runOnActorGoroutine(ctx, func() {
 				room := reg.rosterActor.State()
 				sender := meeting.Actor{
-					Person:            by,
-					IsServer:          true,
-					Roster:            room,
-					RemovedFromRoster: room.RemovedPersonIDs,
+					Person:   by,
+					IsServer: true,
+					Roster:   room,
 				}
 				if events, _ := meeting.Decide(actor.state, sender, meeting.FollowOffice{}, now); len(events) > 0 { // spares a receipt
 					actor.issueServerCommand("office-"+uuid.NewString(), sender, meeting.FollowOffice{})

@@ -216,7 +216,7 @@ func (a *MeetingActor) disconnectedVoters(item meeting.ItemID, v meeting.Voting)
 
 // issueVoteCommand issues a server command, at most once per vote and deadline.
 func (a *MeetingActor) issueVoteCommand(action string, item meeting.ItemID, v meeting.Voting, cmd meeting.Command) {
-	server := meeting.Actor{IsServer: true, RemovedFromRoster: a.options.room().RemovedPersonIDs}
+	server := meeting.Actor{IsServer: true, Roster: a.options.room()}
 	a.issueServerCommand(fmt.Sprintf("%s/%s/%s/%d", action, item, v.ID, v.Deadline.UnixMilli()), server, cmd) // IDs contain no slash
 }
 

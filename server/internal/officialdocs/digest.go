@@ -6,9 +6,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"slices"
-	"strings"
 
-	"phonghop/server/internal/officialdocs/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 )
@@ -19,8 +17,8 @@ const wordingEdition = "00000002"
 
 // digestOf returns the digest of a document's current text. See [O4].
 //
-// The digest of another edition cannot be computed again. It still stands for an approved version if this edition makes the same
-// text of the events up to the approval as of all events. Edits and settings need no comparison, because the approval froze them.
+// The digest of an approved version cannot be computed again after a change of the edition or of the roster. It still stands if the
+// same text is made of the events up to the approval as of all events. Edits and settings need no comparison, because the approval froze them.
 func (s *Service) digestOf(ctx context.Context, draft requestedDraft, t officialText) (string, error) {
 	encoded, err := json.Marshal([]any{draft.Passages(), t.Passages(), t.signers(), t.data.Issuing, t.history.Settings})
 	sum := sha256.Sum256(encoded)
@@ -33,7 +31,7 @@ func (s *Service) digestOf(ctx context.Context, draft requestedDraft, t official
 		return "", err
 	case latest.TextDigest == whole:
 		return whole, nil
-	case !latest.IsFrozen() || strings.HasPrefix(latest.TextDigest, wordingEdition):
+	case !latest.IsFrozen() || latest.TextDigest == digest:
 		return digest, nil
 	}
 
@@ -49,7 +47,7 @@ func (s *Service) digestOf(ctx context.Context, draft requestedDraft, t official
 	})
 
 	then := draft
-	then.data.Meeting = record.Build(events[:approval+1])
+	then.data.Meeting = s.recordOf(events[:approval+1])
 	if then.Document, err = then.generate(); err == nil && slices.Equal(then.Passages(), draft.Passages()) {
 		return latest.TextDigest, nil
 	}

@@ -12,6 +12,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -82,6 +83,7 @@ func (s *Service) generateDraft(ctx context.Context, caller meeting.PersonID, id
 
 	out.data.Item = ref.Item
 	out.data.Issuing = s.issuingOf(state, issued)
+	out.data.Office = s.officeOn(state.DayOfNames(issued, *out.data.Issuing, s.Now()))
 	out.data.Issuing.Symbol = s.withYearIfNormative(ctx, state, issued, out.data.Issuing.Symbol)
 	out.data.IsForApproval = true
 
@@ -188,12 +190,29 @@ func isOrdinaryInvitee(state meeting.State, person meeting.PersonID) bool {
 // permissions, and the result includes data that some people may not see.
 func (s *Service) MeetingData(ctx context.Context, meetingID string) (generator.MeetingData, error) {
 	events, err := s.Registry.Meetings().Events(ctx, meetingID)
-	return s.withOffice(record.Build(events)), err
+	return s.withOffice(s.recordOf(events)), err
 }
 
-// withOffice combines the record of a meeting with the room's settings.
-func (s *Service) withOffice(m record.Meeting) generator.MeetingData {
+// recordOf returns the record of a meeting without the misspellings that have been corrected since.
+func (s *Service) recordOf(events []meeting.Event) record.Meeting {
+	return record.Build(meeting.RespellEvents(events, s.Registry.Roster().State()))
+}
+
+// officeOn returns the roster with the names that its units and bodies had on a day.
+func (s *Service) officeOn(day org.Date) roster.State {
 	room := s.Registry.Roster().State()
+	room.Org = room.Org.On(day)
+	return room
+}
+
+// withOffice combines the record of a meeting with the room's settings, under the names of the meeting's day.
+func (s *Service) withOffice(m record.Meeting) generator.MeetingData {
+	day := m.Day(s.Now())
+	if n := len(m.Sittings); n > 0 {
+		day = org.DateOf(m.Sittings[n-1].Started)
+	}
+
+	room := s.officeOn(day)
 	return generator.MeetingData{
 		Room:      room.Name,
 		Office:    room,

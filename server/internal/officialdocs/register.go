@@ -56,7 +56,6 @@ func (s *Service) NumberRegister(caller meeting.PersonID, period string, kind of
 			e.Subject = ""
 		}
 
-		e.IssuerName = s.Registry.Roster().State().Org.Units[e.Issuer].Name
 		if kind == "" || kind.NumberedAs() == e.Kind.NumberedAs() {
 			out.Entries = append(out.Entries, e)
 		}

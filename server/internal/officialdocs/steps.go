@@ -22,7 +22,7 @@ func (s *Service) Status(ctx context.Context, caller meeting.PersonID, id ID) (o
 
 	out = protocol.OfficialStatus{
 		Document: o.document,
-		Step:     o.state.NextOfficialStep(caller, o.Ref, now),
+		Step:     o.state.OfficialStepOn(caller, o.Ref, s.Registry.Roster().State(), now),
 		Remarks:  o.state.OfficialRemarks(caller, o.Ref),
 		Mail:     o.viewer.IsSecretary && s.canMail(o),
 	}
@@ -140,7 +140,7 @@ func (s *Service) Submit(ctx context.Context, caller meeting.PersonID, id ID, bo
 		trial := cmd
 		trial.File = official.File{Hash: text.digest, Pages: 1, Bytes: 1}
 		trial.Source = official.File{} // storeFile gives the more exact refusal for an erased one
-		actor := meeting.Actor{Person: caller, IsServer: true, Roster: text.data.Office}
+		actor := meeting.Actor{Person: caller, IsServer: true, Roster: s.Registry.Roster().State()}
 		if _, err := meeting.Decide(o.state, actor, trial, s.Registry.Now()); err != nil {
 			return err
 		}

@@ -12,6 +12,7 @@ import (
 	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
@@ -55,6 +56,7 @@ func (s *Service) buildText(ctx context.Context, o openedDocument) (out official
 	out.data = draft.data
 	out.history = draft.meetingState.OfficialDocument(o.Ref)
 	out.Document = draft.data.ForApproval(draft.WithEdits(edits.textByPassageID()), out.history)
+	out.Left = s.signingSecretary(state, o.Ref, out.Left)
 	_, adopted, _ := draft.meetingState.AdoptedText(o.Ref)
 	out.adopted = official.File{Hash: adopted.Hash, Pages: adopted.Pages, Bytes: adopted.Bytes}
 
@@ -73,6 +75,23 @@ func (s *Service) buildText(ctx context.Context, o openedDocument) (out official
 
 	out.digest, err = s.digestOf(ctx, draft, out)
 	return out, err
+}
+
+// signingSecretary replaces a secretary who has left, in her signature block, by the first one in office who sees the document.
+func (s *Service) signingSecretary(state meeting.State, ref meeting.OfficialRef, block decree30.Signature) decree30.Signature {
+	room := s.Registry.Roster().State()
+	today := org.DateOf(s.Now())
+	if !room.StandingOn(meeting.PersonID(block.Person), today).HasLeft {
+		return block
+	}
+
+	for _, p := range room.PeopleOn(today) {
+		if state.OfficialViewer(p.ID, ref).IsSecretary {
+			return decree30.Signature{Lines: block.Lines, Name: p.Name, Person: string(p.ID)}
+		}
+	}
+
+	return block
 }
 
 // differsFrom reports whether a version was submitted with another text. The digest does not cover which version of a draft was adopted.

@@ -60,7 +60,7 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 
 	for _, t := range tasks {
 		if t.Parent == "" && (t.Source.Item == "" || slices.Contains(f.OpenItems, t.Source.Item)) {
-			s.tasks = append(s.tasks, t.WithUnitNames(s.structure))
+			s.tasks = append(s.tasks, t.AsOf(roster.State{Org: s.structure}, s.out.Until))
 		}
 	}
 

@@ -20,7 +20,9 @@ import (
 // That is a chair who sees it. A chair without an account has it only if no such chair has one, and a chair who is also a secretary only
 // if all of them are. So a secretary gains nothing by inventing a second chair, or by making herself one.
 func (s State) MayApprove(who PersonID, item ItemID) bool {
-	isReadingChair := func(id PersonID) bool { return s.People[id].HasRole(Chair) && (item == "" || s.MaySeeItem(id, item)) }
+	isReadingChair := func(id PersonID) bool {
+		return s.People[id].HasRole(Chair) && (item == "" || s.MaySeeItem(id, item)) && !s.hasHandedOver(id, item)
+	}
 	comesFirst := func(p Participant) bool {
 		return isReadingChair(p.Person) && approverRank(p) < approverRank(s.People[who])
 	}
@@ -48,7 +50,7 @@ func (d *decision) checkChairsKeepPower() error {
 	}
 
 	chairs := slices.DeleteFunc(s.chairsWithOwnAccount(), func(who PersonID) bool {
-		return s.People[who].IsChairByRecord || s.People[who].IsLateChair || d.actor.RemovedFromRoster[who]
+		return s.People[who].IsChairByRecord || s.People[who].IsLateChair || d.isOutOfTerm(who)
 	})
 	after := d.stateAfterEvents()
 	remaining := after.chairsWithOwnAccount()
@@ -131,7 +133,7 @@ func (d *decision) checkApproval(item ItemID, submitted official.Action, onPaper
 	case approver == submitted.By:
 		return newRefusal(OwnSubmission, "approver")
 	}
-	return d.checkPaperEvidence(submitted, onPaperBy)
+	return cmp.Or(d.checkWithinTerm(approver), d.checkPaperEvidence(submitted, onPaperBy))
 }
 
 // OfficialApprovers lists who may approve a submitted version. The signer of an invitation need not take part in the meeting, and then

@@ -44,6 +44,8 @@ type command[C Command] struct {
 	admitsOutsider func(*decision, Command) bool
 	// checksAllItself makes Decide call decide without any check, except on a shelf.
 	checksAllItself bool
+	// admitsFormerStaff exempts the command from the rule that somebody who has left the office acts only as a guest.
+	admitsFormerStaff bool
 	// ignoresVoteBase exempts the command from the rule that an open vote keeps its base; see updateRollOfOpenVote.
 	ignoresVoteBase bool
 }
@@ -83,17 +85,18 @@ var (
 func declare[C Command](rules command[C]) struct{} {
 	var zero C
 	return declareUntyped(zero, command[Command]{
-		decide:          untyped(rules.decide),
-		by:              rules.by,
-		purposes:        rules.purposes,
-		evenIf:          rules.evenIf,
-		whenClosed:      untyped(rules.whenClosed),
-		inPoll:          untyped(rules.inPoll),
-		onShelf:         untyped(rules.onShelf),
-		byServer:        untyped(rules.byServer),
-		admitsOutsider:  rules.admitsOutsider,
-		checksAllItself: rules.checksAllItself,
-		ignoresVoteBase: rules.ignoresVoteBase,
+		decide:            untyped(rules.decide),
+		by:                rules.by,
+		purposes:          rules.purposes,
+		evenIf:            rules.evenIf,
+		whenClosed:        untyped(rules.whenClosed),
+		inPoll:            untyped(rules.inPoll),
+		onShelf:           untyped(rules.onShelf),
+		byServer:          untyped(rules.byServer),
+		admitsOutsider:    rules.admitsOutsider,
+		checksAllItself:   rules.checksAllItself,
+		ignoresVoteBase:   rules.ignoresVoteBase,
+		admitsFormerStaff: rules.admitsFormerStaff,
 	})
 }
 
@@ -141,9 +144,7 @@ type Actor struct {
 	NextSecret SecretPosition
 	// RoomName is the room's current name, recorded with the result of a vote. Only the server sets it.
 	RoomName string
-	// RemovedFromRoster is the set of people who were removed from the room's roster. It is never modified.
-	RemovedFromRoster map[PersonID]bool
-	// Roster provides the current voting rules, units, standing bodies and seat maps.
+	// Roster provides who is in office, and the current voting rules, units, standing bodies and seat maps.
 	Roster roster.State
 	// SubjectMeeting is the meeting that State.SubjectMeetingFor names, with all its streams, or nil. Only the server sets it.
 	SubjectMeeting *State

@@ -135,9 +135,7 @@ func (s State) wasConsulted(who PersonID) bool {
 
 // BodyMembers returns the current memberships of a consultation's body, without people who have left the roster.
 func (s State) BodyMembers(room roster.State, now time.Time) []org.Membership {
-	return slices.DeleteFunc(room.Org.MembersOn(s.Body, org.DateOf(now)), func(m org.Membership) bool {
-		return room.People[m.Person].ID == ""
-	})
+	return room.MembersOn(s.Body, org.DateOf(now))
 }
 
 // DiffersFromBody reports whether a draft with a binding rule has other members, or another Chairman, than its body has
@@ -148,8 +146,8 @@ func (s State) DiffersFromBody(room roster.State, now time.Time) bool {
 	if len(members) == 0 || s.Phase != Draft || !s.firstQuestion().WithCurrentRule(room, s.Body).Plan.Poll.Rule.IsBinding() {
 		return false
 	}
-	asked := slices.DeleteFunc(s.ConsultedMembers(), func(who PersonID) bool { return room.RemovedPersonIDs[who] })
-	return (hasMemberList(members) && len(asked) != len(members)) || slices.ContainsFunc(members, func(m org.Membership) bool {
+	asked := slices.DeleteFunc(s.ConsultedMembers(), func(who PersonID) bool { return s.IsOutOfTerm(who, room, org.DateOf(now)) })
+	return (org.HasMemberList(members) && len(asked) != len(members)) || slices.ContainsFunc(members, func(m org.Membership) bool {
 		return !s.People[m.Person].Member || (m.Role == org.Chairman && !s.People[m.Person].Chairman)
 	})
 }
@@ -157,10 +155,11 @@ func (s State) DiffersFromBody(room roster.State, now time.Time) bool {
 // HasAnswered reports whether a member has given an answer that counts.
 func (s State) HasAnswered(who PersonID) bool { return s.firstQuestion().Voted.Has(who) }
 
-// AwaitedMembers returns the sorted IDs of the members who have not answered and still take part. removed is the set of
-// people who were removed from the roster.
-func (s State) AwaitedMembers(removed map[PersonID]bool) []PersonID {
-	return slices.DeleteFunc(s.firstQuestion().PendingVoters(), func(who PersonID) bool { return !s.People[who].Member || removed[who] })
+// AwaitedMembers returns the sorted IDs of the members who have not answered, still take part and are within their term on a day.
+func (s State) AwaitedMembers(room roster.State, day org.Date) []PersonID {
+	return slices.DeleteFunc(s.firstQuestion().PendingVoters(), func(who PersonID) bool {
+		return !s.People[who].Member || s.IsOutOfTerm(who, room, day)
+	})
 }
 
 // AcceptsAnswers reports whether an answer that arrives now is counted. After an outage of the server, that may be the

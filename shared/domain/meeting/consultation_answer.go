@@ -154,6 +154,9 @@ func (d *decision) answerConsultation(c AnswerConsultation) error {
 	case answer.Late && !c.Late:
 		return newRefusal(AnswerTooLate, "deadline")
 	}
+	if err := d.checkWithinTerm(who); err != nil {
+		return err
+	}
 
 	d.recordAnswer(answer)
 	if answer.Late {

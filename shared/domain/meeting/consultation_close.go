@@ -84,7 +84,7 @@ func (d *decision) remindConsulted(RemindConsulted) error {
 	if err := d.requirePollStage(StageOpen); err != nil {
 		return err
 	}
-	if len(d.state.AwaitedMembers(d.actor.RemovedFromRoster)) > 0 {
+	if len(d.state.AwaitedMembers(d.actor.Roster, d.today())) > 0 {
 		d.emit("", InvitedReminded{})
 	}
 	return nil
@@ -97,7 +97,7 @@ func (d *decision) closeConsultationManually(CloseConsultation) error {
 	if err := d.requirePollStage(StageOpen); err != nil {
 		return err
 	}
-	if len(d.state.AwaitedMembers(d.actor.RemovedFromRoster)) > 0 {
+	if len(d.state.AwaitedMembers(d.actor.Roster, d.today())) > 0 {
 		return newRefusal(AnswersMissing, "members")
 	}
 

@@ -281,9 +281,9 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 	desc.Ends = ConsultationDeadline(d.actor.Roster.DaysOff, d.now, s.Consultation.Workdays)
 	d.emit("", Described{Description: desc})
 
-	// Someone who left the roster while the draft waited is no longer a member, and must not raise the majority.
+	// Someone whose term ended while the draft waited is no longer a member, and must not raise the majority.
 	for _, who := range s.ConsultedMembers() {
-		if d.actor.RemovedFromRoster[who] {
+		if d.isOutOfTerm(who) {
 			d.emit("", ParticipantRemoved{who})
 			s = s.withoutParticipant(who)
 		}

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+
+	"phonghop/shared/domain/org"
 )
 
 // A consultation may belong to an agenda item of a meeting, and then has that item's audience (SPEC [Y9]). The server passes that
@@ -136,12 +138,12 @@ func (d *decision) checkSubjectAudience() error {
 
 	room := d.actor.Roster
 	isBinding := s.firstQuestion().WithCurrentRule(room, s.Body).Plan.Poll.Rule.IsBinding()
-	if s.Body == "" || !isBinding || hasMemberList(s.BodyMembers(room, d.now)) {
+	if s.Body == "" || !isBinding || org.HasMemberList(s.BodyMembers(room, d.now)) {
 		return nil
 	}
 
 	for who, p := range d.actor.SubjectMeeting.People {
-		if p.Member && !s.People[who].Member && !room.RemovedPersonIDs[who] {
+		if p.Member && !s.People[who].Member && !d.actor.SubjectMeeting.IsOutOfTerm(who, room, d.today()) {
 			return newRefusal(BodyMembersDiffer, "members")
 		}
 	}
@@ -218,7 +220,7 @@ func (d *decision) carryRecusals(s State, subject ItemID) State {
 
 func (d *decision) addSubjectPeople(source State, item AgendaItem) {
 	mayJoin := func(who PersonID) bool {
-		return source.isInPollAudience(who, item) && !d.actor.Roster.RemovedPersonIDs[who]
+		return source.isInPollAudience(who, item) && !d.hasLeft(who)
 	}
 	leader := source.firstByPrecedence(func(p Participant) bool { return p.HasRole(Chair) && mayJoin(p.Person) })
 
@@ -287,7 +289,7 @@ func (d *decision) splitExcluded() (excluded, returning []Participant) {
 	hasChairman := s.firstByPrecedence(func(p Participant) bool { return p.Chairman }) != ""
 
 	for _, p := range s.Consultation.Excluded {
-		if _, takesPart := s.People[p.Person]; takesPart || d.actor.Roster.RemovedPersonIDs[p.Person] {
+		if _, takesPart := s.People[p.Person]; takesPart || d.hasLeft(p.Person) {
 			continue
 		}
 		if d.isOutsideSubject(p.Person) {
@@ -313,7 +315,7 @@ func (d *decision) splitExcluded() (excluded, returning []Participant) {
 func (d *decision) replaceLastSecretary() {
 	source := d.actor.SubjectMeeting
 	isAvailable := func(p Participant) bool {
-		return !d.isOutsideSubject(p.Person) && !d.actor.Roster.RemovedPersonIDs[p.Person]
+		return !d.isOutsideSubject(p.Person) && !d.hasLeft(p.Person)
 	}
 	isSecretary := func(p Participant) bool { return p.HasRole(Secretary) && isAvailable(p) }
 	isLeader := func(p Participant) bool { return p.HasRole(Chair) && isAvailable(p) }

@@ -59,12 +59,12 @@ type consultation struct {
 // try gives a command as a person, or as the server if who is empty.
 func (c *consultation) try(who meeting.PersonID, cmd meeting.Command) meeting.Code {
 	actor := meeting.Actor{
-		Person:            who,
-		IsRoomSecretary:   who == secretary,
-		IsServer:          who == "",
-		RemovedFromRoster: c.removed,
-		Roster:            c.room,
+		Person:          who,
+		IsRoomSecretary: who == secretary,
+		IsServer:        who == "",
+		Roster:          c.room,
 	}
+	actor.Roster.RemovedPersonIDs = c.removed
 
 	if c.SubjectMeetingFor(cmd) != "" {
 		actor.SubjectMeeting = c.subject

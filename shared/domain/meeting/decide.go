@@ -34,6 +34,12 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	if err := d.decide(c); err != nil {
 		return nil, err
 	}
+	// The command's own checks come first, so that this refusal tells nothing about a meeting that the sender may not see.
+	if !a.IsServer && len(d.events) > 0 && !rulesOf(c).admitsFormerStaff && s.Purpose != ForPrivateLibrary {
+		if err := d.requireInOffice(); err != nil {
+			return nil, err
+		}
+	}
 	if err := cmp.Or(d.checkReplacedForm(c), d.checkOfficialDocumentsStand(), d.checkChairsKeepPower()); err != nil {
 		return nil, err
 	}
@@ -180,6 +186,15 @@ func (d *decision) stateAfterEvents() State {
 		after = Apply(after, e)
 	}
 	return after
+}
+
+// afterEvents runs a step that sees the events that the command has emitted so far.
+func (d *decision) afterEvents(step func() error) error {
+	before := d.state
+	defer func() { d.state = before }()
+
+	d.state = d.stateAfterEvents()
+	return step()
 }
 
 // requireSecretary admits the meeting's secretaries.

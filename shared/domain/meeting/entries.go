@@ -102,9 +102,19 @@ func (ObjectionAnswered) Kind() string { return "objection.answered" }
 func (EntriesRead) Kind() string       { return "entries.read" }
 
 var (
-	_ = declare(command[ObjectToEntry]{decide: (*decision).objectToEntry, purposes: meetingsAndPolls, evenIf: closed})
+	_ = declare(command[ObjectToEntry]{
+		decide:            (*decision).objectToEntry,
+		purposes:          meetingsAndPolls,
+		evenIf:            closed,
+		admitsFormerStaff: true,
+	})
 	_ = declare(command[AnswerObjection]{decide: (*decision).answerObjection, purposes: meetingsAndPolls, evenIf: closed})
-	_ = declare(command[ReadEntries]{decide: (*decision).readEntries, purposes: meetingsAndPolls, evenIf: closed})
+	_ = declare(command[ReadEntries]{
+		decide:            (*decision).readEntries,
+		purposes:          meetingsAndPolls,
+		evenIf:            closed,
+		admitsFormerStaff: true,
+	})
 
 	_ = declareEvents(StreamSecretariat, State.applyEntryEvent, EntryMade{}, EntryObjected{}, ObjectionAnswered{}, EntriesRead{})
 )

@@ -12,6 +12,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/text"
@@ -64,7 +65,7 @@ func turn(item meeting.ItemID, id secretariat.NoteID, speaker meeting.PersonID, 
 }
 
 func problemsOfKind(w *meetingFixture, kind meeting.ProblemKind) []meeting.Problem {
-	return slices.DeleteFunc(w.state.Review(mainMinutes), func(p meeting.Problem) bool { return p.Kind != kind })
+	return slices.DeleteFunc(w.state.Review(mainMinutes, roster.State{}), func(p meeting.Problem) bool { return p.Kind != kind })
 }
 
 // newPastMeeting returns a meeting that was held without devices from minute 0 to 180, and is written up on the next day.

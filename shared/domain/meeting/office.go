@@ -10,7 +10,7 @@ import (
 )
 
 // FollowOffice is the server's command to bring the copies in a meeting that is still to be held in line with the
-// roster: the participants' names, ranks, forms of address and positions, and the names of the hall and of units.
+// roster: the participants' names, ranks, forms of address, positions and terms, and the names of the hall and of units.
 type FollowOffice struct{}
 
 // Kind implements Command.
@@ -49,13 +49,22 @@ func (p Participant) FullPosition() string { return org.TitleWithUnit(p.Position
 
 func (d *decision) followOffice(FollowOffice) error {
 	s := d.state
-	room := d.actor.Roster
-	day := d.state.Day(d.now)
-
 	isBeingPrepared := s.Phase == Draft || (s.Phase == Published && s.Purpose != ForOpinions)
 	if !isBeingPrepared || s.IsCancelled() {
 		return nil
 	}
+
+	return d.followDay(s.Day(d.now))
+}
+
+// followDay derives again all that a meeting without a sitting has from the roster, for its day.
+func (d *decision) followDay(day org.Date) error {
+	return d.inSteps(func() error { return d.followNames(day) }, func() error { return d.followTerms(day) })
+}
+
+func (d *decision) followNames(day org.Date) error {
+	s := d.state
+	room := d.actor.Roster
 	if desc := d.withHall(s.Description); !desc.equal(s.Description) {
 		d.emit("", Described{Description: desc})
 	}
@@ -70,7 +79,7 @@ func (d *decision) followOffice(FollowOffice) error {
 
 	for _, id := range slices.Sorted(maps.Keys(s.InvitedUnits)) {
 		u := s.InvitedUnits[id]
-		name := room.Org.Units[id].Name
+		name := room.Org.UnitOn(id, day).Name
 		if name != "" && name != u.Name {
 			u.Name = name
 			d.emit("", UnitInvited{id, u})
@@ -85,15 +94,6 @@ func (d *decision) followOffice(FollowOffice) error {
 	}
 
 	return nil
-}
-
-// movePositions gives the participants their positions on the meeting's new day, unless a sitting has been held.
-func (d *decision) movePositions(day org.Date) {
-	for _, who := range slices.Sorted(maps.Keys(d.state.People)) {
-		if r := d.actor.Roster.PersonOn(who, day); len(d.state.Sittings) == 0 && r != d.actor.Roster.PersonOn(who, d.state.Day(d.now)) {
-			d.emit("", ParticipantSet{d.state.People[who].withRosterEntry(r)})
-		}
-	}
 }
 
 // withHall makes Hall and Place agree. A new ID takes precedence over a new name.
@@ -126,6 +126,6 @@ func (d *decision) withPreparingUnit(b, old ItemDetails) (ItemDetails, error) {
 	}
 
 	b.UnitID = unit.ID
-	b.Unit = cmp.Or(unit.Name, b.Unit)
+	b.Unit = cmp.Or(structure.UnitOn(unit.ID, d.dayOfTerms()).Name, b.Unit)
 	return b, nil
 }

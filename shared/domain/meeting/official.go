@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
 func (e Event) action() official.Action { return official.Action{By: e.By, At: e.At} }
@@ -85,6 +87,35 @@ func (s State) NextOfficialStep(who PersonID, ref OfficialRef, now time.Time) of
 		return official.StepEnterApproval
 	}
 	return step
+}
+
+// OfficialStepOn is like NextOfficialStep, given who is in office.
+func (s State) OfficialStepOn(who PersonID, ref OfficialRef, room roster.State, now time.Time) official.Step {
+	step := s.NextOfficialStep(who, ref, now)
+	today := org.DateOf(now)
+	_, hasDepartedSigner := DepartedSigner(s.OfficialDocument(ref).Latest(), s.Body, room, today)
+	if step == official.StepNone {
+		return step
+	}
+	return StepOnDay(step, s.OfficialViewer(who, ref).IsSecretary, room.StandingOn(who, today).HasLeft, hasDepartedSigner)
+}
+
+// DayOfNames returns the day whose names of units and bodies a document prints: that of its meeting, or today if the meeting is later.
+// An added document, and one whose issuing says so, has today's (SPEC [U17]).
+func (s State) DayOfNames(ref OfficialRef, issuing org.Issuing, now time.Time) org.Date {
+	day := s.Day(now)
+	if n := len(s.Sittings); n > 0 {
+		day = org.DateOf(s.Sittings[n-1].Started)
+	}
+	if ref.IsAdded() || issuing.UsesPresentName {
+		return org.DateOf(now)
+	}
+	return min(day, org.DateOf(now))
+}
+
+// issuerName returns the value of official.Version.IssuerName for a file that is made now.
+func (o officialDecision) issuerName(i org.Issuing) string {
+	return o.actor.Roster.Org.UnitOn(i.Issuer, o.state.DayOfNames(o.ref, i, o.now)).Name
 }
 
 // VotesStatedIn returns, by item, the announced votes whose outcome stands and that a document states.
@@ -265,6 +296,9 @@ func (d *decision) decideOfficialCommand(c officialCommand) error {
 	case d.state.IsDiscarded():
 		return newRefusal(NotFound, "meeting")
 	}
+	if err := d.requireInOffice(); err != nil {
+		return err
+	}
 
 	switch c.(type) {
 	case SubmitOfficial, ImportOfficial, ConfigureOfficial, RemoveOfficial:
@@ -290,6 +324,8 @@ func (d *decision) decideOfficialCommand(c officialCommand) error {
 }
 
 func (o officialDecision) record(e official.Event) { o.emit(o.ref.Item, e) }
+
+func (o officialDecision) review() []Problem { return o.state.Review(o.ref, o.actor.Roster) }
 
 func (o officialDecision) badState() error { return newRefusal(BadState, string(o.version.State)) }
 

@@ -144,7 +144,7 @@ func (c SignOfficial) decide(o officialDecision) error {
 		return newRefusal(Invalid, "signatures")
 	}
 
-	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
+	if err := cmp.Or(o.checkDigitalSigners(c.Signatures), checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
 		return err
 	}
 
@@ -286,7 +286,7 @@ func (c ImportOfficial) decide(o officialDecision) error {
 		return err
 	}
 
-	o.record(official.VersionImported{Target: o.target, File: source, Issuing: issuing})
+	o.record(official.VersionImported{Target: o.target, File: source, Issuing: issuing, IssuerName: o.issuerName(issuing)})
 	return nil
 }
 
@@ -359,6 +359,12 @@ func (c NumberOfficial) decide(o officialDecision) error {
 		return newRefusal(Invalid, "year")
 	}
 
+	numbered := o.version
+	numbered.Number = c.Number
+	if err := o.checkSigners(numbered); err != nil {
+		return err
+	}
+
 	o.record(official.VersionNumbered{Target: o.target, Number: c.Number})
 	return nil
 }
@@ -383,6 +389,10 @@ func (c IssueOfficial) decide(o officialDecision) error {
 		return newRefusal(InUse, "scan")
 	case c.TextDigest != "" && c.TextDigest != o.version.TextDigest && !o.version.IsImported:
 		return newRefusal(ChangedSinceRead, "approved_text")
+	}
+
+	if err := o.checkSigners(o.version); err != nil {
+		return err
 	}
 
 	if o.state.Phase == Draft { // only an invitation can be that far

@@ -152,11 +152,12 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 		return newRefusal(NotFound, "key")
 	case !validHash(c.TextDigest):
 		return newRefusal(Invalid, "text_digest")
-	case slices.ContainsFunc(o.state.Review(o.ref), func(p Problem) bool { return p.Kind.BlocksSubmission() }):
+	case slices.ContainsFunc(o.review(), func(p Problem) bool { return p.Kind.BlocksSubmission() }):
 		return newRefusal(NeedsReview, "review")
 	}
 
-	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File), o.checkNotErased(c.Source)); err != nil {
+	signersErr := o.checkSigners(official.Version{State: official.Submitted, Issuing: issuing, Signers: c.Signers})
+	if err := cmp.Or(signersErr, checkOfficialFile(c.File), o.checkNotErased(c.File), o.checkNotErased(c.Source)); err != nil {
 		return err
 	}
 
@@ -168,6 +169,7 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 			File:       c.File,
 			TextDigest: c.TextDigest,
 			Issuing:    issuing,
+			IssuerName: o.issuerName(issuing),
 			Source:     c.Source,
 			Anchors:    c.Anchors,
 			Signers:    c.Signers,
@@ -344,15 +346,15 @@ func (c ApproveOfficial) decide(o officialDecision) error {
 		return newRefusal(BadState, string(o.state.Phase))
 	case c.TextDigest != o.version.TextDigest:
 		return newRefusal(ChangedSinceRead, "text")
-	case slices.ContainsFunc(o.state.Review(o.ref), func(p Problem) bool { return p.Kind == OpenObjection }): // since the submission
+	case slices.ContainsFunc(o.review(), func(p Problem) bool { return p.Kind == OpenObjection }): // since the submission
 		return newRefusal(ObjectionUnanswered, "review")
-	case slices.ContainsFunc(o.state.Review(o.ref), func(p Problem) bool { return p.Kind == NoAmendedText }):
+	case slices.ContainsFunc(o.review(), func(p Problem) bool { return p.Kind == NoAmendedText }):
 		return newRefusal(NeedsAmendedText, "document")
 	case c.Differences != c.Confirmed:
 		return newRefusal(NeedsConfirmation, "confirmed")
 	}
 
-	approvalErr := o.checkOfficialApproval(c.OnPaperBy)
+	approvalErr := cmp.Or(o.checkOfficialApproval(c.OnPaperBy), o.checkSignersAtApproval(c.OnPaperBy))
 	if err := cmp.Or(approvalErr, o.checkNotErased(o.version.File), o.checkNotErased(o.version.Source)); err != nil {
 		return err
 	}

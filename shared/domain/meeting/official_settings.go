@@ -123,6 +123,8 @@ func (o officialDecision) checkIssuing(i org.Issuing) (org.Issuing, error) {
 		return i, issuerErr
 	case i.Signer != "" && (room.People[i.Signer].Kind != roster.KindPerson || !o.state.isInAudience(i.Signer, o.ref)):
 		return i, newRefusal(NotFound, "signer")
+	case room.StandingOn(i.Signer, o.today()).HasLostCapacity(o.state.Body, i.Capacity):
+		return i, newRefusal(SignerHasLeft, "signer")
 	case room.Org.CheckIssuing(i) != nil, slices.ContainsFunc(i.People(), func(who PersonID) bool { return room.People[who].ID == "" }):
 		return i, newRefusal(NotFound, "recipients")
 	}
@@ -172,7 +174,7 @@ func (c RemoveOfficial) decide(o officialDecision) error {
 }
 
 // OfficialIssuing returns who issues, signs and receives a document on a day: as its approved file prints, or else as the
-// secretary has chosen, or else the body's default. A default has no signer once that person has left office. A resolution has
+// secretary has chosen, or else the body's default. It has no signer once that person has left office. A resolution has
 // no issuer but ResolutionIssuer. A document about a restricted item goes only to the item's audience.
 func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date) org.Issuing {
 	doc := s.OfficialDocument(ref)
@@ -191,13 +193,15 @@ func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date)
 
 	if out.Issuer == "" && (body != "" || ref.Type != official.Resolution) {
 		out, _ = room.Org.DefaultIssuing(body, org.DocumentKind(ref.Type))
-		if room.RemovedPersonIDs[out.Signer] || room.Org.HasLeftOffice(out, body, day) {
-			out.Signer = ""
-			out.Capacity = nil
-		}
+	}
+	if room.StandingOn(out.Signer, day).HasLostCapacity(body, out.Capacity) {
+		out.Signer = ""
+		out.Capacity = nil
 	}
 
-	out.Recipients = slices.DeleteFunc(slices.Clone(out.Recipients), func(r org.Recipient) bool { return room.RemovedPersonIDs[r.Person] })
+	out.Recipients = slices.DeleteFunc(slices.Clone(out.Recipients), func(r org.Recipient) bool {
+		return room.StandingOn(r.Person, day).HasLeft
+	})
 	if s.RestrictedItemOf(ref) != "" {
 		out.Recipients = []org.Recipient{{Participants: true}}
 	}
@@ -219,7 +223,7 @@ func (s State) readersIfIssued(v OfficialVersion, room roster.State, now time.Ti
 	}
 
 	all = slices.DeleteFunc(all, func(who PersonID) bool {
-		return room.RemovedPersonIDs[who] || !s.isInAudience(who, v.Ref) || s.OfficialViewer(who, v.Ref).IsReader
+		return room.StandingOn(who, org.DateOf(now)).HasLeft || !s.isInAudience(who, v.Ref) || s.OfficialViewer(who, v.Ref).IsReader
 	})
 	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
@@ -235,7 +239,7 @@ func (s State) OfficialAddressees(v OfficialVersion, room roster.State, now time
 		v.State = official.Issued
 	}
 
-	return slices.DeleteFunc(room.SortedPeople(), func(p roster.Person) bool {
+	return slices.DeleteFunc(room.PeopleOn(org.DateOf(now)), func(p roster.Person) bool {
 		_, isAdded := slices.BinarySearch(added, p.ID)
 		return !isAdded && !s.OfficialViewer(p.ID, v.Ref).Receives(v.Version)
 	})

@@ -49,6 +49,8 @@ type Participant struct {
 	IsChairByRecord bool `json:"is_chair_by_record,omitempty"`
 	// IsLateChair marks a Chair role that was given when the meeting already had results. A secretary can take it back (SPEC [C61]).
 	IsLateChair bool `json:"is_late_chair,omitempty"`
+	// Lapsed is set by the server.
+	Lapsed LapsedRights `json:"lapsed,omitzero"`
 }
 
 // IsGuest reports whether the participant is a guest of single items or of the whole meeting. A guest votes only if
@@ -111,7 +113,7 @@ var (
 // takesIDOfAccount reports whether a person without an account would get the ID of somebody who has or had one.
 func (d *decision) takesIDOfAccount(p Participant) bool {
 	was, known := d.state.Person(p.Person)
-	return p.HasNoAccount && ((known && !was.HasNoAccount) || d.actor.RemovedFromRoster[p.Person])
+	return p.HasNoAccount && ((known && !was.HasNoAccount) || d.actor.Roster.RemovedPersonIDs[p.Person])
 }
 
 func (d *decision) setParticipant(c SetParticipant) error {
@@ -122,8 +124,19 @@ func (d *decision) setParticipant(c SetParticipant) error {
 
 	old, exists := d.state.People[p.Person]
 	p = d.state.withOriginOfChairRole(p)
-	if exists && old.equal(p) {
+	unchanged := p
+	unchanged.Lapsed = old.Lapsed
+	if exists && old.equal(unchanged) {
 		return nil
+	}
+
+	if d.state.Purpose == ForMeeting {
+		p = d.state.withinTerm(p, d.actor.Roster, d.dayOfTerms())
+	} else if p.Member && !old.Member && d.hasLeft(p.Person) {
+		return newRefusal(OutOfOffice, "person")
+	}
+	if exists && old.equal(p) {
+		return newRefusal(OutOfOffice, "person") // the command asks only for rights that have lapsed
 	}
 	if d.takesIDOfAccount(p) {
 		return newRefusal(IDAlreadyUsed, "person")
@@ -283,6 +296,7 @@ func (p Participant) normalize() (Participant, error) {
 	p.WholeMeetingGuest = p.WholeMeetingGuest && p.Roles == nil && !p.Member
 	p.IsChairByRecord = p.IsChairByRecord && p.HasRole(Chair)
 	p.IsLateChair = false
+	p.Lapsed = LapsedRights{}
 	return p, nil
 }
 
@@ -329,6 +343,7 @@ func (p Participant) equal(q Participant) bool {
 		p.HasNoAccount == q.HasNoAccount &&
 		p.IsChairByRecord == q.IsChairByRecord &&
 		p.IsLateChair == q.IsLateChair &&
+		p.Lapsed == q.Lapsed &&
 		slices.Equal(p.Roles, q.Roles)
 }
 

@@ -51,6 +51,12 @@ const (
 	DuplicateCandidate Code = "duplicate_candidate" // two options cannot be told apart
 )
 
+// Refusal codes about who is in office.
+const (
+	OutOfOffice   Code = "out_of_office"   // the sender, or a person whom the command names, has left or cannot take work
+	SignerHasLeft Code = "signer_has_left" // see DepartedSigner
+)
+
 // Refusal codes of a resolution.
 const (
 	NoIssuingBody     Code = "no_issuing_body"      // no body voted, or the body has no unit that issues in its name

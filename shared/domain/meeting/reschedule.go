@@ -98,6 +98,7 @@ func (d *decision) describe(desc Description, reason string) error {
 	}
 
 	d.emit("", Described{desc, reason})
+	d.moveSeats(desc)
 	if desc.Starts.Equal(d.state.Starts) || d.state.isSittingInProgress() {
 		return nil
 	}
@@ -106,12 +107,14 @@ func (d *decision) describe(desc Description, reason string) error {
 		d.emit("", RepliesOutdated{d.state.Starts})
 	}
 
-	d.movePositions(desc.Day(d.now))
 	d.releaseStandIns("") // they were arranged for the old date
 	d.moveSubmissionDeadlines(desc.Starts)
 	d.moveAdvanceVoteDeadlines(desc.Starts)
+	if len(d.state.Sittings) > 0 || desc.Day(d.now) == d.state.Day(d.now) {
+		return nil
+	}
 
-	return nil
+	return d.afterEvents(func() error { return d.followDay(desc.Day(d.now)) })
 }
 
 // releaseStandIns ends the substitutions for one person, or for everybody if of is "". A leftover stand-in could take a member's vote.

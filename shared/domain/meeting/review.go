@@ -8,6 +8,7 @@ import (
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/secretariat/entry"
 )
@@ -20,6 +21,7 @@ const (
 	OpenObjection ProblemKind = "open_objection"  // Subject is its ID
 	AbsentSpeaker ProblemKind = "absent_speaker"  // Person spoke in Sitting at a time when they are not recorded as attending
 	NoAmendedText ProblemKind = "no_amended_text" // no chair has confirmed the text of the draft with the ID in Subject
+	NotMember     ProblemKind = "not_member"      // Person counts as a member, but was none on the day of Sitting; see ApplyTerms
 	TextConflict  ProblemKind = "text_conflict"   // in the note with the ID in Subject, or else in the conclusion
 )
 
@@ -40,6 +42,8 @@ const (
 	SpeechWithoutWords ProblemKind = "speech_without_words" // the minutes would say only that Person spoke
 	VoteNotCounted     ProblemKind = "vote_not_counted"     // the vote with the ID in Subject is prepared, and has no result
 	RollDiffers        ProblemKind = "roll_differs"         // that vote was counted with other people present than are recorded
+	NotMemberInVote    ProblemKind = "not_member_in_vote"   // like NotMember, and an announced vote has counted Person
+	MemberNotListed    ProblemKind = "member_not_listed"    // Person was a member on the day of Sitting; see ApplyTerms
 	NotIssued          ProblemKind = "not_issued"           // Document is one of UnissuedDocuments
 )
 
@@ -48,7 +52,7 @@ const MaxUsualSitting = 6 * time.Hour
 
 // BlocksSubmission reports whether SubmitOfficial refuses a document with such a problem.
 func (k ProblemKind) BlocksSubmission() bool {
-	return k == OpenObjection || k == AbsentSpeaker || k == TextConflict || k == NoAmendedText
+	return k == OpenObjection || k == AbsentSpeaker || k == TextConflict || k == NoAmendedText || k == NotMember
 }
 
 // Problem is one line of State.Review. The fields that do not apply to its kind are empty.
@@ -64,7 +68,7 @@ type Problem struct {
 // Review lists what is missing or contradictory in the facts that the minutes, the notice or the summary of a poll would state,
 // with the problems that block the submission first. A notice has only those of its items' conclusions, results and outcomes.
 // A resolution has those of its amended text. Review is empty for other documents, and for a state without the secretaries' streams.
-func (s State) Review(ref OfficialRef) (out []Problem) {
+func (s State) Review(ref OfficialRef, room roster.State) (out []Problem) {
 	items := s.ItemsConcludedIn(ref)
 	switch {
 	case ref.Type == official.OpinionSummary:
@@ -80,6 +84,7 @@ func (s State) Review(ref OfficialRef) (out []Problem) {
 		}
 	}
 
+	out = append(out, s.reviewTerms(room)...)
 	for _, id := range items {
 		out = append(out, s.reviewItem(id)...)
 		if ref.Type == official.Minutes {

@@ -124,6 +124,28 @@ func (d *decision) hallSeating() (plan seating.Plan, ok bool) {
 	return seating.New(hall.Shape, hall.Seats, people), hall.Shape != seating.NoSeatingPlan
 }
 
+// moveSeats follows a change of venue before a sitting. The seat map of the new hall replaces the plan. Without one, a plan that has the
+// shape and size of the old hall's map is removed.
+func (d *decision) moveSeats(desc Description) {
+	old := d.state
+	if desc.Hall == old.Hall || old.Phase == Closed || old.isSittingInProgress() {
+		return
+	}
+
+	moved := *d
+	moved.state.Description = desc
+	plan, hasMap := moved.hallSeating()
+	oldMap := d.actor.Roster.Halls[old.Hall].Plan
+	hasPlan := old.Seating.Shape != seating.NoSeatingPlan
+
+	switch {
+	case hasMap && (hasPlan || old.Phase != Draft):
+		d.emit("", SeatsArranged{plan})
+	case hasPlan && old.Seating.Shape == oldMap.Shape && old.Seating.Seats == oldMap.Seats:
+		d.emit("", SeatsArranged{})
+	}
+}
+
 func (d *decision) arrangeSeats(c ArrangeSeats) error {
 	now := d.state.Seating
 	people := now.People

@@ -138,7 +138,7 @@ func (d *decision) requireShelfEditor(c Command) error {
 
 func (d *decision) reassignFolders(c Reassign) error {
 	if d.state.Purpose == ForLibrary {
-		d.reassignItems(c.Successor.Person, slices.Collect(maps.Keys(d.actor.RemovedFromRoster)))
+		d.reassignItems(c.Successor.Person, slices.Collect(maps.Keys(d.actor.Roster.RemovedPersonIDs)))
 	}
 	return nil
 }

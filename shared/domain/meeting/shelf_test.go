@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 var (
@@ -118,7 +119,7 @@ func TestSubfoldersFollowTheAudienceOfTheirFolder(t *testing.T) { // [C41b]
 }
 
 func TestOnlySharedFoldersWithoutReadersAreReassigned(t *testing.T) { // [C41b]
-	server := meeting.Actor{IsServer: true, RemovedFromRoster: map[meeting.PersonID]bool{librarian.Person: true, shelfOwner.Person: true}}
+	server := meeting.Actor{IsServer: true, Roster: roster.State{RemovedPersonIDs: map[meeting.PersonID]bool{librarian.Person: true, shelfOwner.Person: true}}}
 	reassign := meeting.Reassign{
 		Successor: meeting.Participant{Person: otherLibrarian.Person, Name: "Hà"},
 		Removed:   []meeting.PersonID{shelfOwner.Person},

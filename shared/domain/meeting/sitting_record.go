@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/attendance"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat/entry"
 )
@@ -122,6 +123,7 @@ func (d *decision) recordSitting(c RecordSitting) error {
 
 	d.source.At = cmp.Or(d.source.At, want.Ended, want.Started)
 	return d.inSteps(
+		func() error { return d.followTermsOfRecord(want) },
 		func() error { return d.appointChairs(want.Chairs) },
 		func() error { return d.publishMeeting(Publish{}) },
 		func() error { return d.openRecordedSitting(want) },
@@ -129,6 +131,22 @@ func (d *decision) recordSitting(c RecordSitting) error {
 		func() error { return d.correctSitting(want) },
 		d.dismissChairs,
 	)
+}
+
+// followTermsOfRecord makes the participants what they were on the day of a new sitting, and refuses a chair who had left by then.
+func (d *decision) followTermsOfRecord(want SittingRecorded) error {
+	day := org.DateOf(want.Started)
+	isNew := want.Sitting > len(d.state.Sittings)
+	for _, who := range want.Chairs {
+		if d.actor.Roster.StandingOn(who, day).HasLeft && (isNew || !d.state.hasPresided(who)) {
+			return newRefusal(OutOfOffice, "chairs")
+		}
+	}
+
+	if !isNew {
+		return nil
+	}
+	return d.followTerms(day)
 }
 
 // inSteps runs the steps of a command that consists of several. Each step sees the state that the earlier ones have made.

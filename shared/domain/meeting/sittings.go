@@ -136,6 +136,13 @@ func (d *decision) changePhase(from, to Phase, b Body) error {
 
 // openSitting starts a sitting. Anyone with the Chair role, or a secretary acting for the chair, may do so.
 func (d *decision) openSitting(c OpenSitting) error {
+	if d.state.isSittingInProgress() || d.actor.IsClockInDoubt {
+		return d.startSitting(c)
+	}
+	return d.inSteps(func() error { return d.followTerms(d.today()) }, func() error { return d.startSitting(c) })
+}
+
+func (d *decision) startSitting(c OpenSitting) error {
 	me := d.state.People[d.actor.Person]
 	instructed, acting := d.state.mayActAsChair(d.actor.Person)
 	if !me.HasRole(Chair) && !acting {

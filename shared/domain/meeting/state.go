@@ -138,6 +138,8 @@ type State struct {
 	Reopened ReopeningRecord `json:"reopened,omitzero"`
 	// TakenOver records the latest takeover by an administrator, so that the other secretaries can be informed.
 	TakenOver AdminTakeoverRecord `json:"taken_over,omitzero"`
+	// Handovers lists what people have passed on since the meeting got a record, oldest first.
+	Handovers []HandedOver `json:"handovers,omitempty"`
 	// IsUnitDraft is true from the creation by a unit's administrator until a room secretary takes the meeting over.
 	// Until then it cannot be published, and its roles give no rights outside it.
 	IsUnitDraft bool `json:"is_unit_draft,omitempty"`

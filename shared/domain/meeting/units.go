@@ -147,7 +147,7 @@ func (p Participant) WithMembership(m org.Membership) Participant {
 // addBodyMembers adds the members of a new meeting's body as participants.
 func (d *decision) addBodyMembers(desc Description, creator Participant) {
 	day := desc.Day(d.now)
-	for _, m := range d.actor.Roster.Org.MembersOn(desc.Body, day) {
+	for _, m := range d.actor.Roster.MembersOn(desc.Body, day) {
 		if m.Person == creator.Person {
 			d.emit("", ParticipantSet{creator.WithMembership(m)})
 		} else if p, ok := d.actor.participantOn(m.Person, day); ok {
@@ -202,7 +202,8 @@ func (d *decision) nameAttendees(c NameAttendees) error {
 	day := d.state.Day(d.now)
 	for _, who := range next.Attendees {
 		p, ok := d.actor.participantOn(who, day)
-		if !slices.Contains(old.Attendees, who) && (!ok || !d.actor.Roster.Org.BelongsTo(who, c.Unit, day)) {
+		belongs := ok && d.actor.Roster.Org.BelongsTo(who, c.Unit, day) && !d.actor.Roster.StandingOn(who, day).HasLeft
+		if !slices.Contains(old.Attendees, who) && !belongs {
 			return newRefusal(NotFound, "person")
 		}
 

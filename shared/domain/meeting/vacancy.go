@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
 )
 
@@ -21,23 +23,23 @@ type Vacancy struct {
 	IsSecond bool
 }
 
-// Vacancies lists the vacancies that have a candidate, in the order of OfficialRefs. removed is the set of people who
-// were removed from the roster.
-func (s State) Vacancies(removed map[PersonID]bool) (out []Vacancy) {
+// Vacancies lists the vacancies that have a candidate, in the order of OfficialRefs, given who is in office today.
+func (s State) Vacancies(room roster.State, today org.Date) (out []Vacancy) {
 	for _, ref := range s.OfficialRefs() {
 		if (ref.Type == official.Minutes || ref.Type == official.OpinionSummary) && s.AcceptsOfficialSubmission(ref) {
-			out = append(out, s.vacanciesOf(ref, removed)...)
+			out = append(out, s.vacanciesOf(ref, room, today)...)
 		}
 	}
 	return out
 }
 
-func (s State) vacanciesOf(ref OfficialRef, removed map[PersonID]bool) (out []Vacancy) {
+func (s State) vacanciesOf(ref OfficialRef, room roster.State, today org.Date) (out []Vacancy) {
 	var secretaries, approvers []PersonID
 	var candidates, notChairs []Participant
 	for _, p := range slices.SortedStableFunc(maps.Values(s.People), compareByPrecedence) {
 		w := s.OfficialViewer(p.Person, ref)
-		if removed[p.Person] || !w.IsMember {
+		hasLeft := room.StandingOn(p.Person, today).HasLeft || (!w.IsSecretary && s.IsOutOfTerm(p.Person, room, today))
+		if hasLeft || !w.IsMember {
 			continue
 		}
 
@@ -104,7 +106,7 @@ func (d *decision) fillVacancy(c SetParticipant) error {
 		return nil // a retry
 	}
 
-	for _, v := range d.state.Vacancies(d.actor.RemovedFromRoster) {
+	for _, v := range d.state.Vacancies(d.actor.Roster, d.today()) {
 		if slices.ContainsFunc(v.Candidates, old.equal) && wanted.equal(old.WithRole(v.Role)) {
 			d.emit("", ParticipantSet{wanted})
 			return nil

@@ -5,11 +5,12 @@ import (
 	"testing"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 )
 
 func TestSecretaryNeverFillsTheVacancyOfAChair(t *testing.T) { // [O2]
 	w := newClosedMeeting(t)
-	actor := meeting.Actor{Person: secretary, RemovedFromRoster: map[meeting.PersonID]bool{viceChair: true, member: true}}
+	actor := meeting.Actor{Person: secretary, Roster: roster.State{RemovedPersonIDs: map[meeting.PersonID]bool{viceChair: true, member: true}}}
 	promote := meeting.SetParticipant{Participant: w.state.People[secretary].WithRole(meeting.Chair)}
 	if _, err := meeting.Decide(w.state, actor, promote, w.now); refusalCode(err) != meeting.BadState {
 		t.Errorf("error %v, want bad_state", err)
@@ -50,7 +51,7 @@ func TestVacanciesAreFilledAfterClosing(t *testing.T) { // [O2]
 			w := newClosedMeeting(t)
 			removed := map[meeting.PersonID]bool{}
 			decide := func(sender meeting.PersonID, cmd meeting.Command) ([]meeting.Event, error) {
-				return meeting.Decide(w.state, meeting.Actor{Person: sender, RemovedFromRoster: removed}, cmd, w.now)
+				return meeting.Decide(w.state, meeting.Actor{Person: sender, Roster: roster.State{RemovedPersonIDs: removed}}, cmd, w.now)
 			}
 
 			expectRefusal := func(sender meeting.PersonID, cmd meeting.SetParticipant) {
@@ -90,7 +91,7 @@ func TestVacanciesAreFilledAfterClosing(t *testing.T) { // [O2]
 			if p := w.state.People[c.allowed]; !p.HasRole(c.role) || p.Position != before.People[c.allowed].Position {
 				t.Errorf("the participant is now %+v", p)
 			}
-			if slices.ContainsFunc(w.state.Vacancies(removed), func(v meeting.Vacancy) bool { return v.Ref == c.ref }) {
+			if slices.ContainsFunc(w.state.Vacancies(roster.State{RemovedPersonIDs: removed}, ""), func(v meeting.Vacancy) bool { return v.Ref == c.ref }) {
 				t.Error("the vacancy remains")
 			}
 			if events := w.mustDo(t, secondSecretary, give(c.allowed)); len(events) > 0 {

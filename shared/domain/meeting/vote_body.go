@@ -17,6 +17,9 @@ func (d *decision) checkVoteFitsBody(item ItemID, p VotePlan) error {
 
 	room := d.actor.Roster
 	day := max(s.Day(d.now), org.DateOf(d.now))
+	if len(s.Sittings) > 0 && !p.InAdvance {
+		day = org.DateOf(d.now) // for a count that is entered afterwards, now is its time
+	}
 	switch {
 	case isRuleOfOtherBody(p.Poll.Rule, room, s.Body):
 		return newRefusal(RuleOfOtherBody, "rule")
@@ -31,30 +34,23 @@ func (d *decision) checkVoteFitsBody(item ItemID, p VotePlan) error {
 // members of the meeting who have no membership at any time.
 func (s State) contradictsMembership(roll poll.VoterRoll, room roster.State, day org.Date) bool {
 	isCurrent := map[PersonID]bool{}
-	current := room.Org.MembersOn(s.Body, day)
+	current := room.MembersOn(s.Body, day)
 	for _, m := range current {
 		isCurrent[m.Person] = true
-		isOnRoster := room.People[m.Person].ID != ""
 		lacksChairmanship := m.Role == org.Chairman && roll.Chairman != m.Person
-		if isOnRoster && (!s.People[m.Person].Member || lacksChairmanship) {
+		if room.People[m.Person].ID != "" && (!s.People[m.Person].Member || lacksChairmanship) {
 			return true
 		}
 	}
 
-	isOutOfTerm := func(m org.Membership) bool { return s.People[m.Person].Member && !isCurrent[m.Person] }
-	if slices.ContainsFunc(room.Org.Bodies[s.Body].Members, isOutOfTerm) {
+	if slices.ContainsFunc(roll.Members, func(who PersonID) bool { return s.IsOutOfTerm(who, room, day) }) {
 		return true
 	}
-	if hasMemberList(current) && slices.ContainsFunc(roll.Members, func(who PersonID) bool { return !isCurrent[who] }) {
+	if org.HasMemberList(current) && slices.ContainsFunc(roll.Members, func(who PersonID) bool { return !isCurrent[who] }) {
 		return true
 	}
 
 	return slices.ContainsFunc(roll.Voters, func(who PersonID) bool { return !s.People[who].Member })
-}
-
-// hasMemberList reports whether more than the leaders are recorded. The first setup records only the Chairman.
-func hasMemberList(members []org.Membership) bool {
-	return slices.ContainsFunc(members, func(m org.Membership) bool { return m.Role == org.OrdinaryMember })
 }
 
 // hasVote reports whether a vote of any loaded item matches.
@@ -85,7 +81,7 @@ func (s State) BodyDoubt(room roster.State, day org.Date) BodyDoubt {
 	switch {
 	case s.Body == "" && room.Org.HasBodies():
 		return NoBody
-	case s.Body != "" && !hasMemberList(room.Org.MembersOn(s.Body, day)):
+	case s.Body != "" && !org.HasMemberList(room.Org.MembersOn(s.Body, day)):
 		return NoMemberList
 	}
 	return ""
@@ -155,7 +151,7 @@ func (v Voting) HadSeatsOf(body org.BodyID, room roster.State) bool {
 		}
 	}
 
-	return hasMemberList(recorded) && slices.Equal(sortedPeople(seats), sortedPeople(members))
+	return org.HasMemberList(recorded) && slices.Equal(sortedPeople(seats), sortedPeople(members))
 }
 
 func isRuleOfOtherBody(rule poll.Rule, room roster.State, body org.BodyID) bool {

@@ -82,7 +82,7 @@ func (d *decision) requireMayCastVote(item ItemID, id VoteID, who PersonID) (Vot
 		return v, newRefusal(code, "roll")
 	}
 
-	if d.actor.RemovedFromRoster[who] {
+	if d.isOutOfTerm(who) {
 		return v, newRefusal(NotAllowed, "roll")
 	}
 

@@ -28,7 +28,7 @@ func (d *decision) silentConsent(item ItemID, v Voting) (out []PersonID) {
 	}
 
 	for _, who := range v.PendingVoters() {
-		if d.state.MayVote(who, item, v) && !d.actor.RemovedFromRoster[who] {
+		if d.state.MayVote(who, item, v) && !d.isOutOfTerm(who) {
 			out = append(out, who)
 		}
 	}

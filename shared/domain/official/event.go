@@ -41,6 +41,7 @@ type (
 		File       File        `json:"file"`
 		TextDigest string      `json:"text_digest"`
 		Issuing    org.Issuing `json:"issuing"`
+		IssuerName string      `json:"issuer_name,omitempty"`
 		Source     File        `json:"source,omitzero"`
 		Anchors    Anchors     `json:"anchors,omitzero"`
 		Signers    Signers     `json:"signers,omitzero"`
@@ -66,8 +67,9 @@ type (
 	// VersionSubmitted, it may create version 1.
 	VersionImported struct {
 		Target
-		File    File        `json:"file"`
-		Issuing org.Issuing `json:"issuing"`
+		File       File        `json:"file"`
+		Issuing    org.Issuing `json:"issuing"`
+		IssuerName string      `json:"issuer_name,omitempty"`
 	}
 	// VersionSigned appends a digitally signed revision.
 	VersionSigned struct {
@@ -268,6 +270,7 @@ func (v Version) apply(e Event, action Action) Version {
 		v.File = e.File
 		v.TextDigest = e.TextDigest
 		v.Issuing = e.Issuing
+		v.IssuerName = e.IssuerName
 		v.Source = e.Source
 		v.Anchors = e.Anchors
 		v.Signers = e.Signers
@@ -290,6 +293,7 @@ func (v Version) apply(e Event, action Action) Version {
 		v.File = e.File
 		v.Scan = e.File
 		v.Issuing = e.Issuing
+		v.IssuerName = e.IssuerName
 	case VersionSigned:
 		v.Revisions = append(slices.Clip(v.Revisions), Revision{File: e.File, Signatures: e.Signatures, Action: action})
 	case VersionScanned:

@@ -187,6 +187,8 @@ type Version struct {
 	Signers    Signers `json:"signers,omitzero"`
 	// Issuing is what File prints as its issuer, symbol, signing authority and recipients.
 	Issuing org.Issuing `json:"issuing,omitzero"`
+	// IssuerName is the name that the issuer has in File, for the register. It is empty in a version of release 0.1.0.
+	IssuerName string `json:"issuer_name,omitempty"`
 	// Source is the own or adopted text of which File is the fair copy. It is zero for a generated text.
 	Source    File   `json:"source,omitzero"`
 	Submitted Action `json:"submitted,omitzero"`

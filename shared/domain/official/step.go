@@ -32,6 +32,9 @@ const StepEnterApproval Step = "enter_approval"
 // confirms it.
 const StepAmend Step = "amend"
 
+// StepNewSigner is the secretary's step for a submitted or approved version whose signer has left office.
+const StepNewSigner Step = "new_signer"
+
 // StepTransfer is the secretary's step for a version with InDocumentSystem: take the approved file there, and bring the issued one back.
 const StepTransfer Step = "transfer"
 
@@ -116,7 +119,7 @@ func (d Document) NextStep(w Viewer, now time.Time) Step {
 		return StepScan
 	case v.awaitsSignatureOf(d.Kind, w):
 		return StepSign
-	case (w.IsSecretary || w.IsChair) && v.isInProgress():
+	case (w.IsSecretary || w.IsChair) && v.IsInProgress():
 		return StepWait
 	case w.IsMember && v.AcceptsComments(now):
 		return v.nextStepOfCommenter(w)
@@ -129,7 +132,8 @@ func (d Document) NextStep(w Viewer, now time.Time) Step {
 	return StepNone
 }
 
-func (v Version) isInProgress() bool { return v.State != "" && v.State != Issued }
+// IsInProgress reports whether the version has been submitted or started as a correction, and is not issued.
+func (v Version) IsInProgress() bool { return v.State != "" && v.State != Issued }
 
 func (v Version) awaitsSignatureOf(kind Kind, w Viewer) bool {
 	return v.State == Approved && !v.isSignedOnPaper() && !v.InDocumentSystem &&

@@ -19,6 +19,8 @@ type Change struct {
 	RemovedPositions []Position `json:"removed_positions,omitempty"`
 	Bodies           []Body     `json:"bodies,omitempty"`
 	RemovedBodies    []BodyID   `json:"removed_bodies,omitempty"`
+	// Renaming applies to the units and bodies that get another name or letterhead. The stored form does not have it.
+	Renaming Renaming `json:"renaming,omitzero"`
 }
 
 // IsEmpty reports whether the change has no edits.
@@ -69,7 +71,7 @@ func (s State) HighestManagedUnit(by Scope, person PersonID) UnitID {
 // Decide validates a change. It returns the change in its stored form, without the edits that have no effect, or a
 // *Refusal. The caller must check that the people and rules exist, and that no meeting uses what is removed.
 func Decide(s State, by Scope, c Change) (Change, error) {
-	c, err := s.normalize(c)
+	c, err := s.normalize(c, by.Today)
 	if err != nil {
 		return Change{}, err
 	}
@@ -85,13 +87,45 @@ func Decide(s State, by Scope, c Change) (Change, error) {
 	return c, cmp.Or(next.checkUnits(c), next.checkPositions(c), next.checkBodies(c), next.checkDefaults())
 }
 
-func (s State) normalize(c Change) (out Change, err error) {
+func (s State) normalizeUnit(u Unit, r Renaming, today Date) (_ Unit, err error) {
+	u.Admins = sortedSet(u.Admins)
+	if u.Name, err = cleanLine("unit.name", u.Name, 1); err != nil {
+		return u, err
+	}
+	if u.ShortNames, err = u.normalizeShortNames(); err != nil {
+		return u, err
+	}
+	if u.Letterhead, err = u.Letterhead.normalize(); err != nil {
+		return u, err
+	}
+
+	u.FormerNames, err = s.formerNamesOf(u, r, today)
+	return u, err
+}
+
+func (s State) normalizeBody(b Body, r Renaming, today Date) (_ Body, err error) {
+	old := s.Bodies[b.ID]
+	b.Version = old.Version
+	b.FormerNames = old.FormerNames
+	b.Rules = sortedSet(b.Rules)
+	b.Members = append([]Membership(nil), b.Members...)
+
+	if b.Name, err = cleanLine("body.name", b.Name, 1); err != nil {
+		return b, err
+	}
+	if b.Documents, err = normalizeDefaults(b.Documents); err != nil {
+		return b, err
+	}
+	if old.ID != "" && old.Name != b.Name {
+		b.FormerNames, err = old.FormerNames.Replace(FormerName{Name: old.Name}, b.Name, r, today)
+	}
+
+	return b, err
+}
+
+func (s State) normalize(c Change, today Date) (out Change, err error) {
 	for _, u := range c.Units {
-		u.Admins = sortedSet(u.Admins)
-		if u.Name, err = cleanLine("unit.name", u.Name, 1); err != nil {
-			return out, err
-		}
-		if u.Letterhead, err = u.Letterhead.normalize(); err != nil {
+		if u, err = s.normalizeUnit(u, c.Renaming, today); err != nil {
 			return out, err
 		}
 		if !reflect.DeepEqual(u, s.Units[u.ID]) {
@@ -111,14 +145,7 @@ func (s State) normalize(c Change) (out Change, err error) {
 	for _, b := range c.Bodies {
 		old := s.Bodies[b.ID]
 		given := b.Version
-		b.Version = old.Version
-		b.Rules = sortedSet(b.Rules)
-		b.Members = append([]Membership(nil), b.Members...)
-
-		if b.Name, err = cleanLine("body.name", b.Name, 1); err != nil {
-			return out, err
-		}
-		if b.Documents, err = normalizeDefaults(b.Documents); err != nil {
+		if b, err = s.normalizeBody(b, c.Renaming, today); err != nil {
 			return out, err
 		}
 		if reflect.DeepEqual(b, old) {
@@ -238,16 +265,19 @@ func (s State) checkUnits(c Change) error {
 	names := map[[2]string]bool{}
 	for _, id := range slices.Sorted(maps.Keys(s.Units)) {
 		u := s.Units[id]
-		name := [2]string{string(u.Parent), UnitKey(u.Name)}
-		switch {
-		case len(s.Path(id)) > MaxUnitDepth:
+		if len(s.Path(id)) > MaxUnitDepth {
 			return &Refusal{"too_many", "unit.levels"}
-		case u.Dissolved:
-			// its name may be used again
-		case names[name]:
-			return &Refusal{"id_already_used", "unit.name"}
-		default:
-			names[name] = true
+		}
+		if u.Dissolved {
+			continue // its names may be used again
+		}
+
+		for _, name := range u.Names() {
+			key := [2]string{string(u.Parent), UnitKey(name)}
+			if names[key] {
+				return &Refusal{"id_already_used", "unit.name"}
+			}
+			names[key] = true
 		}
 	}
 
@@ -355,6 +385,20 @@ func Apply(s State, c Change) State {
 	}
 
 	return s
+}
+
+// Difference returns the change that leads from s to next, which has no further or fewer units and bodies.
+func Difference(s, next State) (c Change) {
+	for _, id := range slices.Sorted(maps.Keys(next.Units)) {
+		if !reflect.DeepEqual(s.Units[id], next.Units[id]) {
+			c.Units = append(c.Units, next.Units[id])
+		}
+	}
+
+	c.Bodies = filter(next.SortedBodies(), func(b Body) bool { return !reflect.DeepEqual(s.Bodies[b.ID], b) })
+	c.Positions = filter(next.Positions, func(p Position) bool { return !s.has(p) })
+	c.RemovedPositions = filter(s.Positions, func(p Position) bool { return !next.has(p) })
+	return c
 }
 
 // edited returns a copy of m with values set and keys removed. An empty result is nil, as after decoding a snapshot.

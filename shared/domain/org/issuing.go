@@ -90,6 +90,8 @@ type Issuing struct {
 	Signer     PersonID       `json:"signer,omitempty"`
 	Capacity   []CapacityLine `json:"capacity,omitempty"`
 	Recipients []Recipient    `json:"recipients,omitempty"`
+	// UsesPresentName heads a document with the names of today, and not with those of its meeting's day (SPEC [U17]).
+	UsesPresentName bool `json:"uses_present_name,omitempty"`
 }
 
 // IssuingBody returns the body whose defaults serve the meetings of a body. The empty ID stands for the meetings without
@@ -150,12 +152,12 @@ func (s State) HasBodies() bool {
 func (s State) IssuerOfBody(id BodyID, kind DocumentKind) UnitID {
 	body := s.Bodies[id]
 	issuer := body.Documents[kind].Issuer
-	if body.headsItsUnit() && (issuer == "" || issuer == body.Unit) {
+	if body.HeadsItsUnit() && (issuer == "" || issuer == body.Unit) {
 		return body.Unit
 	}
 
 	for _, other := range s.Bodies {
-		if other.headsItsUnit() && other.Unit == issuer && !other.Dissolved {
+		if other.HeadsItsUnit() && other.Unit == issuer && !other.Dissolved {
 			return ""
 		}
 	}
@@ -163,40 +165,8 @@ func (s State) IssuerOfBody(id BodyID, kind DocumentKind) UnitID {
 	return issuer
 }
 
-// headsItsUnit is true for the Committee and for a Council. Other bodies, such as a steering group, only belong to their unit.
-func (b Body) headsItsUnit() bool { return b.IsCouncil || b.IssuesForOtherMeetings }
-
-// HasLeftOffice reports whether a default's signer no longer holds, on a day, the office for which they were chosen: all
-// their positions have ended, or they were the body's Chairman and are now neither that nor a Vice Chairman, or
-// they have lost the title under which they sign.
-func (s State) HasLeftOffice(i Issuing, body BodyID, day Date) bool {
-	signer := i.Signer
-	wasChairman := false
-	leads := false
-	for _, m := range s.IssuingBody(body).Members {
-		if m.Person == signer {
-			wasChairman = wasChairman || (m.Role == Chairman && m.EndedBefore(day))
-			leads = leads || (m.Role != OrdinaryMember && m.Contains(day))
-		}
-	}
-
-	positions := s.PositionsOf(signer)
-	hasRetired := len(positions) > 0 && !slices.ContainsFunc(positions, func(p Position) bool { return !p.EndedBefore(day) })
-	if !leads && (wasChairman || hasRetired) {
-		return true
-	}
-
-	return len(i.Capacity) > 0 && hasLostTitle(positions, i.Capacity[len(i.Capacity)-1].Title, day)
-}
-
-// hasLostTitle reports whether some positions contain a title, other than as its deputy, and all of those have ended.
-func hasLostTitle(positions []Position, title string, day Date) bool {
-	key := UnitKey(title)
-	held := filter(positions, func(p Position) bool {
-		return strings.Contains(strings.ReplaceAll(UnitKey(p.Title), UnitKey("Phó "+title), ""), key)
-	})
-	return len(held) > 0 && !slices.ContainsFunc(held, func(p Position) bool { return !p.EndedBefore(day) })
-}
+// HeadsItsUnit is true for the Committee and for a Council. Other bodies, such as a steering group, only belong to their unit.
+func (b Body) HeadsItsUnit() bool { return b.IsCouncil || b.IssuesForOtherMeetings }
 
 // AccountsOf returns who receives a document for a recipient on a day: the person, the body's members, or the
 // administrators of the unit and those who hold a position in the unit itself. The unit of the Committee or of a Council also
@@ -218,7 +188,7 @@ func (s State) AccountsOf(r Recipient, day Date) []PersonID {
 
 func (s State) chairmenOfUnit(unit UnitID, day Date) (out []PersonID) {
 	for _, b := range s.SortedBodies() {
-		if unit == "" || b.Unit != unit || b.Dissolved || !b.headsItsUnit() {
+		if unit == "" || b.Unit != unit || b.Dissolved || !b.HeadsItsUnit() {
 			continue
 		}
 		for _, m := range s.MembersOn(b.ID, day) {
@@ -234,7 +204,7 @@ func (s State) chairmenOfUnit(unit UnitID, day Date) (out []PersonID) {
 // Equal reports whether two values are the same.
 func (i Issuing) Equal(o Issuing) bool {
 	return i.Issuer == o.Issuer && i.Symbol == o.Symbol && i.Signer == o.Signer && slices.Equal(i.Capacity, o.Capacity) &&
-		slices.Equal(i.Recipients, o.Recipients)
+		slices.Equal(i.Recipients, o.Recipients) && i.UsesPresentName == o.UsesPresentName
 }
 
 // Normalize returns the value in its stored form, or a *Refusal. See also State.CheckIssuing.

@@ -100,17 +100,6 @@ func TestChangesCannotBreakDefaults(t *testing.T) {
 	}
 }
 
-func TestTransferredSignerHasLeftOffice(t *testing.T) { // [O14]
-	i := Issuing{Signer: "p", Capacity: []CapacityLine{{Title: "Chánh Văn phòng"}}}
-	for next, want := range map[string]bool{"Giám đốc": true, "Phó Chánh Văn phòng": true, "Ủy viên, Chánh Văn phòng": false} {
-		s := State{Positions: []Position{{Person: "p", Title: "Chánh Văn phòng UBND", Period: Period{Until: "2026-06-30"}},
-			{Person: "p", Title: next, Period: Period{From: "2026-07-01"}}}}
-		if s.HasLeftOffice(i, "", "2026-06-30") || s.HasLeftOffice(i, "", "2026-07-01") != want {
-			t.Errorf("%s: want %t from the first day", next, want)
-		}
-	}
-}
-
 func TestIssuerName(t *testing.T) {
 	s := State{
 		Units:  map[UnitID]Unit{"top": {ID: "top", Name: "UBND xã An Bình"}, "office": {ID: "office", Name: "Văn phòng HĐND và UBND"}},

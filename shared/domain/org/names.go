@@ -33,16 +33,33 @@ func UnitKey(name string) string {
 	return strings.Join(words, " ")
 }
 
-// UnitsNamed returns the sorted IDs of the units with a name, compared by UnitKey. It leaves out dissolved units.
-func (s State) UnitsNamed(name string) (out []UnitID) {
+// UnitsNamed returns the sorted IDs of the units with a name or short name, compared by UnitKey. If there is none, it returns those
+// that once had the name, so that an old list does not bring a unit back. It leaves out dissolved units.
+func (s State) UnitsNamed(name string) []UnitID {
 	key := UnitKey(name)
+	isWanted := func(own string) bool { return UnitKey(own) == key }
+
+	var present, former []UnitID
 	for id, u := range s.Units {
-		if !u.Dissolved && UnitKey(u.Name) == key {
-			out = append(out, id)
+		switch {
+		case u.Dissolved:
+		case isWanted(u.Name) || slices.ContainsFunc(u.ShortNames, isWanted):
+			present = append(present, id)
+		case slices.ContainsFunc(u.FormerNames, func(n FormerName) bool { return isWanted(n.Name) }):
+			former = append(former, id)
 		}
 	}
-	slices.Sort(out)
-	return out
+
+	if len(present) == 0 {
+		return sortedSet(former)
+	}
+	return sortedSet(present)
+}
+
+// IsCalled reports whether a name is the unit's name or one of its short names, compared by UnitKey.
+func (u Unit) IsCalled(name string) bool {
+	key := UnitKey(name)
+	return slices.ContainsFunc(u.Names(), func(own string) bool { return UnitKey(own) == key })
 }
 
 // PathSeparator stands between the levels of a unit's path.

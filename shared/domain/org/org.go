@@ -81,6 +81,10 @@ type Unit struct {
 	Parent UnitID `json:"parent,omitempty"`
 	// Name is unique among the parent's units that are not dissolved.
 	Name string `json:"name"`
+	// ShortNames are other names under which lists and conclusions know the unit, such as "Phòng VH-XH". They are unique like Name.
+	ShortNames []string `json:"short_names,omitempty"`
+	// FormerNames is set by Decide.
+	FormerNames FormerNames `json:"former_names,omitempty"`
 	// Admins administer the unit and all units below it. Sorted.
 	Admins []PersonID `json:"admins,omitempty"`
 	// Letterhead is set if the unit issues documents. Only an administrator of the room changes it.
@@ -128,6 +132,8 @@ type Body struct {
 	// Version starts at 1 and grows with each change. In a Change it is the version being replaced, or 0 for a new body.
 	Version int    `json:"version"`
 	Name    string `json:"name"`
+	// FormerNames is set by Decide.
+	FormerNames FormerNames `json:"former_names,omitempty"`
 	// Unit hosts the body's meetings unless the secretary chooses another. It may be empty.
 	Unit UnitID `json:"unit,omitempty"`
 	// IsCouncil marks a People's Council, whose Chairman breaks no tie under the built-in rules.
@@ -152,7 +158,40 @@ type State struct {
 	Bodies    map[BodyID]Body `json:"bodies,omitempty"`
 }
 
-// MembersOn returns the memberships of a body that are valid on a day. Each person appears at most once.
+// HasMemberList reports whether more than the leaders are recorded. The first setup records only the Chairman.
+func HasMemberList(members []Membership) bool {
+	return slices.ContainsFunc(members, func(m Membership) bool { return m.Role == OrdinaryMember })
+}
+
+// EndOfService returns a person's last day if all their positions and memberships have ended before a day. ok is false if one has not,
+// and if they never held a position or a seat in the Committee or a Council, because nothing is then known about their service.
+func (s State) EndOfService(person PersonID, day Date) (last Date, ok bool) {
+	for _, p := range s.PositionsOf(person) {
+		if !p.EndedBefore(day) {
+			return "", false
+		}
+		last = max(last, p.Until)
+		ok = true
+	}
+
+	for _, b := range s.Bodies {
+		for _, m := range b.Members {
+			switch {
+			case m.Person != person || (b.Dissolved && !m.EndedBefore(day)):
+			case !m.EndedBefore(day):
+				return "", false
+			case b.HeadsItsUnit():
+				last = max(last, m.Until)
+				ok = true
+			}
+		}
+	}
+
+	return last, ok
+}
+
+// MembersOn returns the memberships of a body that are valid on a day. Each person appears at most once. It does not know who has left
+// the roster; see roster.State.MembersOn.
 func (s State) MembersOn(body BodyID, day Date) (out []Membership) {
 	for _, m := range s.Bodies[body].Members {
 		if m.Contains(day) {

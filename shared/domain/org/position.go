@@ -38,16 +38,16 @@ func (s State) PostOn(person PersonID, day Date) (out Post) {
 	held := s.PositionsOn(person, day)
 	for i, p := range held {
 		if out.Unit.ID == "" {
-			out.Unit = s.Units[p.Unit]
+			out.Unit = s.UnitOn(p.Unit, day)
 		}
 
 		switch {
 		case i == 0 && (len(held) == 1 || held[1].Title == ""):
 			out.Title = p.Title
 		case i == 0:
-			out.Title = s.fullTitle(p)
+			out.Title = s.fullTitle(p, day)
 		case p.Title != "":
-			if joined := out.Title + ", " + s.fullTitle(p); utf8.RuneCountInString(joined) <= MaxText {
+			if joined := out.Title + ", " + s.fullTitle(p, day); utf8.RuneCountInString(joined) <= MaxText {
 				out.Title = joined
 			}
 		}
@@ -56,7 +56,9 @@ func (s State) PostOn(person PersonID, day Date) (out Post) {
 	return out
 }
 
-func (s State) fullTitle(p Position) string { return boundedTitle(p.Title, s.Units[p.Unit].Name) }
+func (s State) fullTitle(p Position, day Date) string {
+	return boundedTitle(p.Title, s.UnitOn(p.Unit, day).Name)
+}
 
 // boundedTitle is like TitleWithUnit, but leaves out a unit that does not fit MaxText.
 func boundedTitle(title, unit string) string {
@@ -198,7 +200,7 @@ func (s State) Appoint(person PersonID, title, unitLabel string, today Date) (Ch
 
 	next := Position{Person: person, Unit: unit.ID, Title: title}
 	if len(held) > 1 {
-		next, held = s.withoutKept(next, held, now.Unit.ID)
+		next, held = s.withoutKept(next, held, now.Unit.ID, today)
 	}
 
 	c := s.succeed(held, next, today)
@@ -207,12 +209,12 @@ func (s State) Appoint(person PersonID, title, unitLabel string, today Date) (Ch
 }
 
 // withoutKept takes the positions that stay out of a joined title. It returns the rest, and the positions that end.
-func (s State) withoutKept(next Position, held []Position, shownUnit UnitID) (Position, []Position) {
+func (s State) withoutKept(next Position, held []Position, shownUnit UnitID, today Date) (Position, []Position) {
 	var ended []Position
 	asked := next
 	rest := ", " + next.Title + ", "
 	for _, p := range held {
-		part := ", " + s.fullTitle(p) + ", "
+		part := ", " + s.fullTitle(p, today) + ", "
 		moves := p.Unit == shownUnit && p.Unit != asked.Unit
 		switch {
 		case p.Title == "" && p.Unit != shownUnit:

@@ -48,6 +48,8 @@ type SetRoomName struct {
 // SetPerson adds or updates a person. Their roles stay as they are if Person.Roles is empty and Person.Admin is unchanged.
 type SetPerson struct {
 	Person Person `json:"person"`
+	// Renaming applies if the person gets another name.
+	Renaming org.Renaming `json:"-"`
 	// Returning allows the ID of a removed person to be used again. The server sets Returning only if the cluster's
 	// directory confirms that the person being added is the one who was removed.
 	Returning bool `json:"-"`
@@ -87,6 +89,7 @@ type (
 	// PersonRemoved removes a person from the roster.
 	PersonRemoved struct {
 		Person PersonID `json:"person"`
+		Day    org.Date `json:"day,omitempty"`
 	}
 )
 
@@ -148,6 +151,9 @@ func (c SetPerson) decide(s State, a Actor) ([]Event, error) {
 	if c.Person.Roles == "" && p.Admin == old.Admin && p.Kind == KindPerson {
 		p.Roles = old.Roles // the command names no roles
 	}
+	if p.Kind == KindPerson {
+		p.Until = old.Until
+	}
 
 	if !exists {
 		if err := s.checkNewPersonID(p.ID, c.Returning); err != nil {
@@ -168,7 +174,12 @@ func (c SetPerson) decide(s State, a Actor) ([]Event, error) {
 		return placed, err
 	}
 
-	return append([]Event{PersonSet{p.WithoutPosition()}}, placed...), nil
+	renamed, err := s.decideRenaming(c, a.Today)
+	if err != nil {
+		return nil, err
+	}
+
+	return slices.Concat(renamed, []Event{PersonSet{p.WithoutPosition()}}, placed), nil
 }
 
 // Normalize validates the person and returns their stored form. The error is a *Refusal.
@@ -213,7 +224,7 @@ func (p Person) Normalize() (Person, error) {
 	return p.normalizeRoles()
 }
 
-func (c RemovePerson) decide(s State, _ Actor) ([]Event, error) {
+func (c RemovePerson) decide(s State, a Actor) ([]Event, error) {
 	p, ok := s.People[c.Person]
 	if !ok {
 		return nil, nil // already removed
@@ -221,7 +232,7 @@ func (c RemovePerson) decide(s State, _ Actor) ([]Event, error) {
 	if s.isLastAdmin(p) {
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 	}
-	return []Event{PersonRemoved(c)}, nil
+	return []Event{PersonRemoved{c.Person, a.Today}}, nil
 }
 
 // checkNewPersonID checks that a person who is not on the roster may be added under an id.
@@ -256,11 +267,12 @@ func (e PersonSet) apply(s State) State {
 	maps.Copy(people, s.People)
 	s.People = people
 	people[e.Person.ID] = e.Person
-	s.People[e.Person.ID] = s.PersonOn(e.Person.ID, s.Day)
+	s.People[e.Person.ID] = s.withPostOn(e.Person.ID, s.Day)
 
 	if s.RemovedPersonIDs[e.Person.ID] { // a returning person
 		s.RemovedPersonIDs = maps.Clone(s.RemovedPersonIDs)
 		delete(s.RemovedPersonIDs, e.Person.ID)
+		s.RemovalDays = withEntry(s.RemovalDays, e.Person.ID, "")
 	}
 
 	return s
@@ -273,6 +285,7 @@ func (e PersonRemoved) apply(s State) State {
 	removed := map[PersonID]bool{e.Person: true}
 	maps.Copy(removed, s.RemovedPersonIDs)
 	s.RemovedPersonIDs = removed
+	s.RemovalDays = withEntry(s.RemovalDays, e.Person, e.Day)
 
 	return PersonLocked{Person: e.Person}.apply(s)
 }

@@ -33,7 +33,7 @@ func (s State) Snapshot() ([]byte, error) {
 
 // ReducerVersion is the version of the logic in Apply. Increase it when State or Apply changes: snapshots of another version
 // are discarded.
-const ReducerVersion = 11
+const ReducerVersion = 12
 
 // Restore decodes a snapshot.
 func Restore(b []byte) (State, error) {

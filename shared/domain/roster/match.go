@@ -130,5 +130,5 @@ func isSameUnit(a, b org.Unit) bool {
 	if a.ID != "" && b.ID != "" {
 		return a.ID == b.ID
 	}
-	return a.Name != "" && org.UnitKey(a.Name) == org.UnitKey(b.Name)
+	return a.Name != "" && b.IsCalled(a.Name)
 }

@@ -17,7 +17,7 @@ type ChangeOrg struct {
 }
 
 // LockPerson is the command to lock or unlock an account. A locked person stays on the roster and in meetings, but
-// cannot sign in or use a session.
+// cannot sign in or use a session. If an administrator of the room unlocks a member of the staff, the account also loses its last day.
 type LockPerson struct {
 	Person PersonID
 	On     bool
@@ -99,7 +99,7 @@ func (c ChangeOrg) decide(s State, a Actor) ([]Event, error) {
 		return nil, err
 	}
 
-	return append(s.advanceDay(a.Today, change.Positions), OrgChanged{change}), nil
+	return append(s.advanceDay(a.Today, change), OrgChanged{change}), nil
 }
 
 // joinsMeetings reports whether a change would give its sender, an administrator without the role Secretary, a way into
@@ -181,6 +181,9 @@ func (c LockPerson) decide(s State, a Actor) ([]Event, error) {
 	switch {
 	case !ok:
 		return nil, &Refusal{"not_found", "person"}
+	case !c.On && p.Kind == KindPerson && p.Until != "" && s.People[a.Person].Admin:
+		p.Until = ""
+		return []Event{PersonSet{p.WithoutPosition()}, event}, nil
 	case isLocked == c.On && (!mayUndo || event.Unit == s.LockedByUnit[c.Person]):
 		return nil, nil
 	case isLocked && !mayUndo:

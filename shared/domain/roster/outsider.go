@@ -12,9 +12,6 @@ const MaxOutsiderDays = 366
 // IsOutsider reports whether the account is of KindOutsider.
 func (p Person) IsOutsider() bool { return p.Kind == KindOutsider }
 
-// HasExpired reports whether the account is an outsider's whose last day is before day.
-func (p Person) HasExpired(day org.Date) bool { return org.Period{Until: p.Until}.EndedBefore(day) }
-
 // checkOutsider checks the change of a normalized person. old is zero for a new one. An account never becomes or ceases to be
 // an outsider's, because its rights in meetings and its devices' data would not follow.
 func checkOutsider(old, p Person, today org.Date) error {

@@ -22,15 +22,25 @@ func (DayBegun) Kind() string { return "day.begun" }
 
 var _ = eventTypes.Declare(DayBegun{})
 
-func (BeginDay) decide(s State, a Actor) ([]Event, error) { return s.advanceDay(a.Today, nil), nil }
+func (BeginDay) decide(s State, a Actor) ([]Event, error) {
+	return s.advanceDay(a.Today, org.Change{}), nil
+}
 
 func (e DayBegun) apply(s State) State {
 	s.Day = e.Day
 	return s.withDerivedPositions()
 }
 
-// PersonOn returns a person with the title and unit that apply on a day, or the zero Person for an unknown ID.
+// PersonOn returns a person with the name, title and unit that apply on a day, or the zero Person for an unknown ID.
 func (s State) PersonOn(person PersonID, day org.Date) Person {
+	p := s.withPostOn(person, day)
+	if former, ok := s.FormerNames[p.ID].On(day); ok {
+		p.Name = former.Name
+	}
+	return p
+}
+
+func (s State) withPostOn(person PersonID, day org.Date) Person {
 	p := s.People[person]
 	post := s.Org.PostOn(p.ID, day)
 	p.Position = post.Title
@@ -52,7 +62,7 @@ func (p Person) WithoutPosition() Person {
 func (s State) withDerivedPositions() State {
 	s.People = maps.Clone(s.People)
 	for id := range s.People {
-		s.People[id] = s.PersonOn(id, s.Day)
+		s.People[id] = s.withPostOn(id, s.Day)
 	}
 	return s
 }
@@ -72,7 +82,7 @@ func (e OrgChanged) apply(s State) State {
 	}
 
 	for id := range named {
-		if p := s.PersonOn(id, s.Day); p.ID != "" {
+		if p := s.withPostOn(id, s.Day); p.ID != "" {
 			s.People[p.ID] = p
 		}
 	}
@@ -80,10 +90,15 @@ func (e OrgChanged) apply(s State) State {
 	return s
 }
 
-// advanceDay returns DayBegun if a stored or added position has begun or ended since s.Day.
-func (s State) advanceDay(today org.Date, added []org.Position) []Event {
+// advanceDay returns DayBegun if a stored or added position has begun or ended since s.Day, or a unit has been renamed since.
+func (s State) advanceDay(today org.Date, c org.Change) []Event {
 	differs := func(p org.Position) bool { return p.Contains(today) != p.Contains(s.Day) }
-	if slices.ContainsFunc(added, differs) || slices.ContainsFunc(s.Org.Positions, differs) {
+	isRenamed := func(u org.Unit) bool {
+		_, hadOtherName := u.FormerNames.On(s.Day)
+		return hadOtherName && s.Day < today
+	}
+
+	if slices.ContainsFunc(c.Positions, differs) || slices.ContainsFunc(s.Org.Positions, differs) || slices.ContainsFunc(c.Units, isRenamed) {
 		return []Event{DayBegun{today}}
 	}
 	return nil
@@ -119,5 +134,5 @@ func decidePositions(s State, a Actor, c SetPerson) (events []Event, err error) 
 		return nil, asRefusal(err)
 	}
 
-	return append(s.advanceDay(a.Today, change.Positions), OrgChanged{change}), nil
+	return append(s.advanceDay(a.Today, change), OrgChanged{change}), nil
 }

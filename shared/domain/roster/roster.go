@@ -59,7 +59,7 @@ type Person struct {
 	Admin bool `json:"admin,omitempty"`
 	// Roles lists the roles of a person who holds some but not all. Read it with Has, and set it with WithRoles.
 	Roles RoleList `json:"roles,omitempty"`
-	// Until is the last day of an outsider's account. It is empty for the other kinds.
+	// Until is the last day of the account. An outsider always has one. A member of the staff gets one from HandOver.
 	Until org.Date `json:"until,omitempty"`
 }
 
@@ -70,6 +70,10 @@ type State struct {
 	// RemovedPersonIDs is the set of IDs of removed people. Such an ID is never given to another person, because
 	// existing notes, audiences and tasks would then refer to the wrong person.
 	RemovedPersonIDs map[PersonID]bool `json:"removed_person_ids,omitempty"`
+	// RemovalDays has the day of each removal, except those of release 0.1.0.
+	RemovalDays map[PersonID]org.Date `json:"removal_days,omitempty"`
+	// FormerNames holds the replaced names of people.
+	FormerNames map[PersonID]org.FormerNames `json:"former_names,omitempty"`
 	// AutocompleteLists holds the autocomplete lists that the room has customized.
 	AutocompleteLists map[ListName][]string `json:"autocomplete_lists,omitempty"`
 	// VotingRules are the committee's own voting rules.
@@ -118,17 +122,15 @@ func (s State) Projectors() []PersonID {
 	return out
 }
 
-// isLastAdmin reports whether p is the only administrator who can sign in.
-func (s State) isLastAdmin(p Person) bool {
-	if !p.Admin {
-		return false
-	}
+// isLastAdmin reports whether p is the only administrator who can sign in, now and later.
+func (s State) isLastAdmin(p Person) bool { return p.Admin && !s.hasLastingAdmin(p.ID) }
 
-	for id, other := range s.People {
-		if other.Admin && id != p.ID && !s.Locked[id] {
-			return false
+// hasLastingAdmin reports whether an administrator other than except has an account that is not locked and has no last day.
+func (s State) hasLastingAdmin(except PersonID) bool {
+	for id, p := range s.People {
+		if p.Admin && id != except && !s.Locked[id] && p.Until == "" {
+			return true
 		}
 	}
-
-	return true
+	return false
 }

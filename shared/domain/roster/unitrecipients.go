@@ -6,11 +6,11 @@ import (
 	"phonghop/shared/domain/org"
 )
 
-// UnitRecipients returns who receives the invitations of a unit: its administrators who are neither removed nor locked, or
+// UnitRecipients returns who receives the invitations of a unit: its administrators who may take work on a day, or
 // else those of the closest unit above it that has any.
-func (s State) UnitRecipients(unit org.UnitID) (admins []PersonID) {
+func (s State) UnitRecipients(unit org.UnitID, day org.Date) (admins []PersonID) {
 	for _, u := range s.Org.Path(unit) {
-		active := slices.DeleteFunc(slices.Clone(u.Admins), func(id PersonID) bool { return s.RemovedPersonIDs[id] || s.Locked[id] })
+		active := slices.DeleteFunc(slices.Clone(u.Admins), func(id PersonID) bool { return !s.StandingOn(id, day).MayTakeWork() })
 		if len(active) > 0 {
 			admins = active
 		}

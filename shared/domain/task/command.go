@@ -83,8 +83,10 @@ type Actor struct {
 	// IsRoomSecretary is true if the actor holds the role roster.Secretary. They may take over from an assigner who was removed.
 	IsRoomSecretary bool
 	// IsServer is true if the server, not a user, issues the command. The server does so to report that a person was
-	// removed from the roster.
+	// removed from the roster, and for a handover.
 	IsServer bool
+	// HasLeft is true if the actor has left the office; see roster.Standing.
+	HasLeft bool
 	// OpenTasks counts the unfinished tasks of the assigner named in the command. Only the server knows it.
 	OpenTasks int
 	// IsClockInDoubt is true if the time of the command may be wrong. Only the server knows it.

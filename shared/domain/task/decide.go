@@ -21,6 +21,9 @@ func Decide(list List, a Actor, c Command, at time.Time) ([]Event, error) {
 	if err := c.decide(d); err != nil {
 		return nil, err
 	}
+	if len(d.events) > 0 && a.HasLeft {
+		return nil, newRefusal(meeting.OutOfOffice, "person")
+	}
 	if len(d.events) > 0 && !a.IsServer && d.task.countRecentSteps(a.Person, at) >= MaxRecentSteps {
 		return nil, newRefusal(meeting.TooMany, "steps")
 	}

@@ -13,11 +13,20 @@ import (
 func (t Task) IsMark() bool { return t.Source.Conclusion > 0 && t.Parent == "" && t.State != Withdrawn }
 
 // Candidates returns the people whom a sentence about an item can name as assignees. For a restricted item, those are only
-// its audience.
+// its audience. A person appears once more for each short name of their unit.
 func Candidates(room roster.State, item meeting.AgendaItem) []roster.Person {
-	return slices.DeleteFunc(room.SortedPeople(), func(p roster.Person) bool {
+	people := slices.DeleteFunc(room.SortedPeople(), func(p roster.Person) bool {
 		return item.Restricted && !slices.Contains(item.Audience, p.ID)
 	})
+
+	for _, p := range people {
+		for _, name := range room.Org.PostOn(p.ID, room.Day).Unit.ShortNames {
+			p.Unit = name
+			people = append(people, p)
+		}
+	}
+
+	return people
 }
 
 // Reading is a conclusion, split into sentences. It is immutable.

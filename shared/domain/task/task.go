@@ -17,6 +17,7 @@ import (
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat/entry"
+	"phonghop/shared/domain/workday"
 )
 
 // Limits on a task, in runes unless noted.
@@ -51,7 +52,7 @@ type Party struct {
 	Unit     string   `json:"unit,omitempty"`
 	// UnitID is the unit of the tree that Unit names. The task stays with it if the person is transferred.
 	UnitID org.UnitID `json:"unit_id,omitempty"`
-	// RemovedAt is when the person was removed from the roster, or zero.
+	// RemovedAt is when the person was removed from the roster, or zero. See also Task.AsOf.
 	RemovedAt time.Time `json:"removed_at,omitzero"`
 }
 
@@ -67,15 +68,28 @@ func PartyOf(room roster.State, person PersonID) Party {
 	}
 }
 
-// WithUnitNames returns the task with the present names of its parties' units.
-func (t Task) WithUnitNames(structure org.State) Task {
-	rename := func(p *Party) { p.Unit = cmp.Or(structure.Units[p.UnitID].Name, p.Unit) }
-	rename(&t.Assigner)
-	rename(&t.Assignee)
+// AsOf returns the task as lists show it on a day. Its parties have the present names of their units, and their own names without
+// recorded misspellings. In an unfinished task, a party who has left the office has a RemovedAt.
+func (t Task) AsOf(room roster.State, day org.Date) Task {
+	return t.withParties(func(p Party) Party {
+		p.Name = room.RespellName(p.Person, p.Name)
+		p.Unit = cmp.Or(room.Org.UnitOn(p.UnitID, day).Name, p.Unit)
+		if standing := room.StandingOn(p.Person, day); standing.LastDay != "" && p.RemovedAt.IsZero() && !t.IsFinished() {
+			p.RemovedAt, _ = time.ParseInLocation(time.DateOnly, string(standing.LastDay.AddDays(1)), workday.VietnamTimeZone)
+		}
+		return p
+	})
+}
+
+// withParties returns the task with f applied to its assigner, assignee and helpers.
+func (t Task) withParties(f func(Party) Party) Task {
+	t.Assigner = f(t.Assigner)
+	t.Assignee = f(t.Assignee)
 	t.Helpers = slices.Clone(t.Helpers)
-	for i := range t.Helpers {
-		rename(&t.Helpers[i])
+	for i, p := range t.Helpers {
+		t.Helpers[i] = f(p)
 	}
+
 	return t
 }
 

@@ -1,9 +1,11 @@
 package session
 
 import (
+	"phonghop/client/internal/core/memo"
 	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -60,7 +62,7 @@ func (s *Session) rebuildView() {
 
 	for id := range s.replica.subscribedMeetingIDs() {
 		if m, ok := s.replica.Meeting(id); ok {
-			v.Meetings[id] = m
+			v.Meetings[id] = withRightNames(v, id, m)
 		}
 		v.Notes[id], v.NotesLoaded[id] = s.replica.Notes(id)
 		if st, code := s.replica.Status(protocol.MeetingStream(id)); st == replica.Denied {
@@ -70,3 +72,23 @@ func (s *Session) rebuildView() {
 
 	s.view = v
 }
+
+// withRightNames corrects the misspelt names in a meeting that has been held. The server keeps the names of other meetings current.
+func withRightNames(v View, id string, m meeting.State) meeting.State {
+	if len(m.Sittings) == 0 {
+		return m
+	}
+
+	m.People = respelledPeople.Get(v.Memo, id, peopleAndRoster{m.People, v.Roster})
+	m.FormerParticipants = meeting.RespellPeople(m.FormerParticipants, v.Roster)
+	return m
+}
+
+type peopleAndRoster struct {
+	People map[meeting.PersonID]meeting.Participant
+	Roster roster.State
+}
+
+var respelledPeople = memo.New("respelled people", func(in peopleAndRoster) map[meeting.PersonID]meeting.Participant {
+	return meeting.RespellPeople(in.People, in.Roster)
+})

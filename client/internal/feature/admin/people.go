@@ -30,6 +30,8 @@ type PeopleView struct {
 	Halls                 []roster.Hall // sorted by name
 	// Locked is the set of locked accounts.
 	Locked map[meeting.PersonID]bool
+	// Departed has the last day of each member of the staff who has left.
+	Departed map[meeting.PersonID]org.Date
 }
 
 // People returns the view model of the roster.
@@ -47,8 +49,19 @@ func (svc *RoomService) People() PeopleView {
 	out.Org = v.Roster.Org
 	out.Halls = v.Roster.SortedHalls()
 	out.People = rosterRows.Get(v.Memo, "", agenda.RosterPeople(v))
+	out.Departed = departed.Get(v.Memo, "", svc.Org())
 	return out
 }
+
+var departed = memo.New("departed staff", func(v OrgView) map[meeting.PersonID]org.Date {
+	out := map[meeting.PersonID]org.Date{}
+	for id, p := range v.Room.People {
+		if standing := v.Room.StandingOn(id, v.Me.Today); standing.HasLeft && !p.IsOutsider() {
+			out[id] = standing.LastDay
+		}
+	}
+	return out
+})
 
 var rosterRows = memo.New("roster's rows", func(people []roster.Person) (out []device.PersonRow) {
 	for _, p := range people {

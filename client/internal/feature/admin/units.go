@@ -31,10 +31,15 @@ func (v OrgView) Scope() org.Scope { return v.Room.ScopeOf(v.Me) }
 // MayManage reports whether the user administers a unit. For the empty ID, it reports whether they administer the room.
 func (v OrgView) MayManage(unit org.UnitID) bool { return v.Room.Org.MayManage(v.Scope(), unit) }
 
-// People returns the people by precedence, without the projectors.
+// IsInOffice reports whether a person belongs to the staff today.
+func (v OrgView) IsInOffice(id meeting.PersonID) bool {
+	return v.Room.StandingOn(id, v.Me.Today).IsInOffice()
+}
+
+// People returns the staff who are in office, by precedence.
 func (v OrgView) People() (out []device.PersonRow) {
 	for _, p := range v.Room.SortedPeople() {
-		if p.Kind == roster.KindPerson {
+		if v.IsInOffice(p.ID) {
 			out = append(out, device.NewPersonRow(p))
 		}
 	}
@@ -93,6 +98,11 @@ func (svc *RoomService) sendOrgRequest(call protocol.Call, done func(error)) {
 // goroutine.
 func (svc *RoomService) ChangeOrg(c org.Change, done func(error)) {
 	svc.sendOrgRequest(protocol.ChangeOrg.With(c).Call, done)
+}
+
+// HandOver passes on what a person or a unit holds, and stores what is left in remaining.
+func (svc *RoomService) HandOver(c roster.HandOver, remaining *protocol.Holdings, done func(error)) {
+	svc.device.Send(protocol.HandOver.With(c).Call, remaining, func(err error) { done(explainOrgError(err)) })
 }
 
 // PreviewImport reports what importing an XLSX workbook would change.

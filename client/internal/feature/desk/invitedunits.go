@@ -24,7 +24,7 @@ type InvitedUnitRow struct {
 func (u InvitedUnitRow) IsUnreachable() bool { return len(u.AdminNames)+len(u.AttendeeNames) == 0 }
 
 // invitedUnitRows returns the invited units in Vietnamese order.
-func invitedUnitRows(invited map[org.UnitID]meeting.UnitInvitation, room roster.State) (out []InvitedUnitRow) {
+func invitedUnitRows(invited map[org.UnitID]meeting.UnitInvitation, room roster.State, today org.Date) (out []InvitedUnitRow) {
 	names := func(people []meeting.PersonID) (names []string) {
 		for _, id := range people {
 			if name := room.People[id].Name; name != "" {
@@ -38,7 +38,7 @@ func invitedUnitRows(invited map[org.UnitID]meeting.UnitInvitation, room roster.
 		out = append(out, InvitedUnitRow{
 			ID:            id,
 			Name:          invitation.Name,
-			AdminNames:    names(room.UnitRecipients(id)),
+			AdminNames:    names(room.UnitRecipients(id, today)),
 			AttendeeNames: names(invitation.Attendees),
 		})
 	}

@@ -34,7 +34,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	out.GuestCount = people.GuestCount
 	out.InvitationResponses = people.InvitationResponses.withCheckIns(s)
 	out.InvitationResponses.RemindedAt = c.RemindedAt()
-	out.UnitRows = invitedUnitRows(s.InvitedUnits, v.Roster)
+	out.UnitRows = invitedUnitRows(s.InvitedUnits, v.Roster, org.DateOf(c.Now))
 	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft
 	out.addScheduleActionsAndConflicts(v, s)
 
@@ -81,6 +81,7 @@ var editorPeople = memo.New("editor's people", func(c peopleInput) (out MeetingE
 		out.People = append(out.People, ParticipantRow{
 			Participant:        p,
 			InRoster:           known,
+			HasLeft:            known && c.State.Phase != meeting.Closed && c.View.Roster.StandingOn(p.Person, c.Day).HasLeft,
 			IsExcluded:         c.State.IsGuestExcluded(p.Person) && c.State.Phase != meeting.Closed,
 			MustAttendInPerson: p.ExpectsRSVP() && !c.State.MayBeRepresented(p.Person, c.View.Roster),
 		})
@@ -88,7 +89,8 @@ var editorPeople = memo.New("editor's people", func(c peopleInput) (out MeetingE
 	}
 
 	for _, p := range agenda.RosterPeople(c.View) {
-		if _, in := c.State.People[p.ID]; !in {
+		hasLeft := !p.IsOutsider() && c.View.Roster.StandingOn(p.ID, c.Day).HasLeft // an outsider's account can be extended
+		if _, in := c.State.People[p.ID]; !in && !hasLeft {
 			out.NonParticipants = append(out.NonParticipants, device.NewPersonRow(p))
 		}
 	}

@@ -19,7 +19,7 @@ func memberUpdates(s meeting.State, room roster.State, day org.Date) (out []meet
 	}
 
 	isMember := map[meeting.PersonID]bool{}
-	for _, m := range room.Org.MembersOn(s.Body, day) {
+	for _, m := range room.MembersOn(s.Body, day) {
 		old := s.People[m.Person]
 		name := room.People[m.Person].Name
 		if want := old.WithMembership(m); name != "" && (!old.Member || old.Chairman != want.Chairman) {
@@ -66,7 +66,7 @@ func withCurrentMembers(
 		}
 	}
 
-	for _, m := range room.Org.MembersOn(desc.Body, desc.Day(now)) {
+	for _, m := range room.MembersOn(desc.Body, desc.Day(now)) {
 		if p, ok := people[m.Person]; ok {
 			out[m.Person] = p.WithMembership(m)
 		}

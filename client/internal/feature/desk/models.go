@@ -22,6 +22,8 @@ type PublishProblem struct {
 // ParticipantRow is one participant in the meeting editor.
 type ParticipantRow struct {
 	meeting.Participant
+	// HasLeft is true if the person has left the office by the day of the meeting, or their account expires before it.
+	HasLeft bool
 	// InRoster is false if the person was removed from the room's roster.
 	InRoster bool
 	// IsExcluded means that a guest sees no item since the meeting was reopened.

@@ -43,7 +43,7 @@ func (s Service) officialRequests(state meeting.State, now time.Time) (out []req
 		}
 
 		people = slices.DeleteFunc(slices.Compact(people), func(who roster.PersonID) bool {
-			return who == previous.By || who == v.OnPaper.By || state.NextOfficialStep(who, ref, now) != step
+			return who == previous.By || who == v.OnPaper.By || state.OfficialStepOn(who, ref, s.Registry.Roster().State(), now) != step
 		})
 
 		where := " văn bản trong ứng dụng Phòng họp không giấy."

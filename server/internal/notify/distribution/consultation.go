@@ -34,7 +34,7 @@ func (s Service) consultationRequests(state meeting.State, room roster.State, no
 		r.Topic = "answer"
 		r.Occasion = occasion.UnixMilli()
 		r.expires = state.Ends
-		r.people = state.AwaitedMembers(room.RemovedPersonIDs)
+		r.people = state.AwaitedMembers(room, s.today())
 
 		r.subject = s.subject("Lấy ý kiến bằng văn bản", state)
 		if occasion.After(state.Consultation.Sent.At) {

@@ -27,7 +27,6 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -268,7 +267,7 @@ func (s Service) emails(
 
 	room := s.Registry.Roster().State()
 	for _, p := range state.OfficialAddressees(v, room, s.Registry.Now()) {
-		if address := contacts[p.ID].Mail; address != "" && queued[p.ID] == "" && !s.hasExpired(room.People[p.ID]) {
+		if address := contacts[p.ID].Mail; address != "" && queued[p.ID] == "" {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{
 				Person:  p.ID,
@@ -283,9 +282,8 @@ func (s Service) emails(
 	return out, nil
 }
 
-func (s Service) hasExpired(p roster.Person) bool {
-	return p.HasExpired(org.DateOf(s.Registry.Clock().Earliest()))
-}
+// today returns the day against which terms and accounts end. A clock that may be ahead ends none.
+func (s Service) today() org.Date { return org.DateOf(s.Registry.Clock().Earliest()) }
 
 // documentSubject returns the subject of a document for an e-mail. It is withheld, as "", if the file or the meeting's title
 // is, or if it may quote a confidential draft.

@@ -167,7 +167,7 @@ func (s Service) requestEmails(ctx context.Context, r request) (out []mailqueue.
 	for _, who := range r.people {
 		p := room.People[who]
 		address := contacts[who].Mail
-		if address != "" && p.ID != "" && !room.Locked[who] && !s.hasExpired(p) {
+		if standing := room.StandingOn(who, s.today()); address != "" && standing.MaySignIn() && !standing.HasLeft {
 			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
 			out = append(out, mailqueue.Email{
 				Person:   who,

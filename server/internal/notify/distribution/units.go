@@ -17,7 +17,7 @@ func (s Service) queueUnitInvitation(ctx context.Context, invitation engine.Open
 	m := invitation.Meeting
 	room := s.Registry.Roster().State()
 	r := request{
-		people:  room.UnitRecipients(invitation.Unit),
+		people:  room.UnitRecipients(invitation.Unit, s.today()),
 		subject: "Đề nghị cử người dự họp: " + m.Title,
 		expires: s.Mail.Now().Add(unitInvitationDeliveryPeriod),
 	}

@@ -64,6 +64,10 @@ func (b *meetingRecordBuilder) trackLateEntry(e meeting.Event) {
 				h.people[p.Person] = p
 				h.memberships[p.Person] = attendance.Span{}
 			}
+		case meeting.MembershipCorrected:
+			if slices.Contains(body.Sittings, i+1) {
+				h.correctMembership(body.Participant)
+			}
 		case meeting.ParticipantRemoved:
 			if isClosed && b.state.Purpose == meeting.ForMeeting { // the name was listed by mistake
 				delete(h.people, body.Person)

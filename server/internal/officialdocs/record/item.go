@@ -353,7 +353,9 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 	out.Parent = b.state.Items[id].Parent
 	out.Kind = b.state.Items[id].Kind
 	if len(h.sittingNumbers) == 0 {
-		out.Audience = b.state.Items[id].Audience
+		out.Audience = slices.DeleteFunc(slices.Clone(b.state.Items[id].Audience), func(who meeting.PersonID) bool {
+			return b.state.JoinedByHandover(who, id)
+		})
 	}
 
 	out.Entries = entries
@@ -426,7 +428,8 @@ func (b *meetingRecordBuilder) addUntappedFacts(id meeting.ItemID, entries []Ent
 	}
 
 	for who := range s.People {
-		if (!wasTapped || who == h.chair) && (s.MaySeeItem(who, id) || slices.Contains(s.Items[id].Audience, who)) {
+		seesItem := s.MaySeeItem(who, id) || slices.Contains(s.Items[id].Audience, who)
+		if (!wasTapped || who == h.chair) && seesItem && !s.JoinedByHandover(who, id) {
 			h.audience[who] = true
 		}
 	}

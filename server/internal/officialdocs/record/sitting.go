@@ -65,6 +65,15 @@ func (h *sittingHistory) setParticipant(p Person, at time.Time) {
 	h.setMembership(p.Person, p.Member, at)
 }
 
+// correctMembership makes a person a member for the whole sitting, or for none of it.
+func (h *sittingHistory) correctMembership(p Person) {
+	h.people[p.Person] = p
+	delete(h.memberships, p.Person)
+	if p.Member {
+		h.memberships[p.Person] = attendance.Span{}
+	}
+}
+
 func (h *sittingHistory) setMembership(who meeting.PersonID, isMember bool, at time.Time) {
 	period, wasMember := h.memberships[who]
 	switch {

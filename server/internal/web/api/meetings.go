@@ -104,6 +104,7 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	}
 
 	if r.Caller.Person.Admin {
+		out.AwaitedHandovers, _ = h.Registry.Handovers().Awaited(r.Context()) // the list matters more than this reminder
 		if h.Alerts != nil {
 			out.Maintenance = h.Alerts()
 		}

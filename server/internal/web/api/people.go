@@ -16,6 +16,7 @@ import (
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/ws"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -139,7 +140,9 @@ func (h *PeopleHandler) setPerson(r httpx.Request, body roster.Person) (out rost
 		}
 	}
 
-	return h.savePerson(r, roster.SetPerson{Person: body})
+	query := r.URL.Query()
+	renaming := org.Renaming{From: org.Date(query.Get("named_from")), IsCorrection: query.Get("is_correction") == "1"}
+	return h.savePerson(r, roster.SetPerson{Person: body, Renaming: renaming})
 }
 
 func (h *PeopleHandler) savePerson(r httpx.Request, c roster.SetPerson) (out roster.Person, err error) {
@@ -148,11 +151,17 @@ func (h *PeopleHandler) savePerson(r httpx.Request, c roster.SetPerson) (out ros
 	if err != nil {
 		return out, err
 	}
-	if before.Profile.Policy().AdminSecondFactor && c.Person.Admin && !before.People[c.Person.ID].Admin {
-		h.Hub.DisconnectPerson(string(c.Person.ID)) // a new administrator must sign in with a second factor
-	}
 
+	h.requireSecondFactorOfNewAdmin(before, c.Person.ID)
 	return h.Registry.Roster().State().People[c.Person.ID], nil
+}
+
+// requireSecondFactorOfNewAdmin closes the connections of somebody who has become an administrator, if the profile makes them sign in again.
+func (h *PeopleHandler) requireSecondFactorOfNewAdmin(before roster.State, person roster.PersonID) {
+	isNewAdmin := h.Registry.Roster().State().People[person].Admin && !before.People[person].Admin
+	if isNewAdmin && before.Profile.Policy().AdminSecondFactor {
+		h.Hub.DisconnectPerson(string(person))
+	}
 }
 
 // removePerson removes a person from the roster, which revokes all access. It then closes the person's connections and

@@ -96,7 +96,7 @@ func (p *peopleCache) get(state *roster.State, day org.Date) (precompressedRespo
 		return p.precompressedResponseEnd, nil
 	}
 
-	people := slices.DeleteFunc(state.SortedPeople(), func(p roster.Person) bool { return p.HasExpired(day) })
+	people := slices.DeleteFunc(state.SortedPeople(), func(p roster.Person) bool { return state.StandingOn(p.ID, day).HasExpired })
 	for i, p := range people { // only these fields are public; roles are not
 		people[i] = roster.Person{
 			ID:       p.ID,

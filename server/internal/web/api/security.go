@@ -233,7 +233,7 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 			Kind:          string(p.Kind),
 			Name:          p.Name,
 			Department:    p.Unit,
-			Locked:        state.Locked[p.ID] || h.Auth.HasAccountExpired(p.ID),
+			Locked:        !state.StandingOn(p.ID, h.Auth.ExpiryDay()).MaySignIn(),
 			SecondFactor:  d.HasTOTP,
 			Created:       d.CreatedAt,
 			LastUsed:      d.LastUsedAt,

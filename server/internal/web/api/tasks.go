@@ -16,6 +16,7 @@ import (
 	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
@@ -171,8 +172,8 @@ func (h *TaskHandler) serveCalendarFeed(r httpx.Request) error {
 		return err
 	}
 
-	_, inRoster := state.People[person]
-	if !inRoster || state.Locked[person] || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
+	maySignIn := state.StandingOn(person, org.DateOf(h.Registry.Clock().Earliest())).MaySignIn()
+	if !maySignIn || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
 		return httpx.ErrNotFound
 	}
 

@@ -22,6 +22,7 @@ func (h *MeetingHandler) registerUnits(r *httpx.Router) {
 }
 
 func (h *PeopleHandler) registerUnits(r *httpx.Router) {
+	h.registerHandovers(r)
 	httpx.Handle(r, protocol.ChangeOrg, h.changeOrg, httpx.Route{Summary: "Change units, positions and standing bodies"})
 	httpx.Handle(r, protocol.ExportOrg, h.exportOrg,
 		httpx.Route{Summary: "Export units and people", Allow: h.administersRoomOrUnit, Produces: "xlsx"})

@@ -132,7 +132,7 @@ func (a *Authenticator) callerFor(token string, session account.Session) (Caller
 	if !ok {
 		return Caller{}, errPersonRemoved
 	}
-	if room.Locked[p.ID] || a.HasAccountExpired(p.ID) {
+	if !room.StandingOn(p.ID, a.ExpiryDay()).MaySignIn() {
 		return Caller{}, errSessionOfLockedAccount
 	}
 	if (a.Directory != nil && a.Directory.HasIDConflict(session.Person)) || !a.meetsPolicy(room.Profile.Policy(), p, session) {

@@ -28,11 +28,10 @@ func isOpenToOutsiders(pattern string) bool {
 		slices.ContainsFunc(outsiderPaths, func(prefix string) bool { return strings.HasPrefix(path+"/", prefix+"/") })
 }
 
-// ExpiryDay returns the day against which the accounts of outsiders expire. A clock that may be ahead ends none.
+// ExpiryDay returns the day against which accounts expire. A clock that may be ahead ends none.
 func (a *Authenticator) ExpiryDay() org.Date { return org.DateOf(a.Registry.Clock().Earliest()) }
 
-// HasAccountExpired reports whether a person is an outsider whose last day has passed.
+// HasAccountExpired reports whether the last day of a person's account has passed.
 func (a *Authenticator) HasAccountExpired(person roster.PersonID) bool {
-	p := a.Registry.Roster().StatePointer().People[person]
-	return p.IsOutsider() && p.HasExpired(a.ExpiryDay())
+	return a.Registry.Roster().StatePointer().StandingOn(person, a.ExpiryDay()).HasExpired
 }

@@ -117,7 +117,7 @@ func (a *Authenticator) signInRules(ctx context.Context, room roster.State, req 
 			switch {
 			case !exists:
 				return account.ErrInvalidCredentials
-			case room.Locked[p.ID] || a.HasAccountExpired(p.ID):
+			case !room.StandingOn(p.ID, a.ExpiryDay()).MaySignIn():
 				return errAccountLocked
 			case policy.OfficeAccountOnly && !req.External && !p.Admin && a.Identity.CanVerify(p.ID):
 				return &account.StepError{Code: protocol.CodeOfficeAccountRequired}

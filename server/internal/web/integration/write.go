@@ -157,7 +157,7 @@ func (st step) describeRefusal(err error) error {
 func (s *Service) plan(caller apikey.Caller, request NewMeeting) ([]step, error) {
 	room := s.Registry.Roster().State()
 	owner := room.People[caller.Owner]
-	if !owner.IsSecretary() || room.Locked[owner.ID] {
+	if !owner.IsSecretary() || !s.isOwnerInOffice(caller) {
 		return nil, errOwnerNotAllowed
 	}
 
@@ -290,7 +290,6 @@ func (s *Service) CheckUpload(ctx context.Context, caller apikey.Caller, ref Doc
 
 func (s *Service) uploadTarget(ctx context.Context, caller apikey.Caller, ref DocumentRef) (visibleMeeting, error) {
 	m, err := s.visibleState(ctx, caller, ref.Meeting)
-	room := s.Registry.Roster().State()
 	switch _, hasItem := m.Items[ref.Item]; {
 	case err != nil:
 		return m, err
@@ -298,7 +297,7 @@ func (s *Service) uploadTarget(ctx context.Context, caller apikey.Caller, ref Do
 		return m, notFound("item")
 	case !text.ValidID(string(ref.Document)):
 		return m, invalid("document")
-	case !m.People[caller.Owner].HasRole(meeting.Secretary) || room.People[caller.Owner].ID == "" || room.Locked[caller.Owner]:
+	case !m.People[caller.Owner].HasRole(meeting.Secretary) || !s.isOwnerInOffice(caller):
 		return m, errOwnerNotAllowed
 	}
 
@@ -350,4 +349,8 @@ func (s *Service) PutDocument(
 	}
 
 	return m.document(ref.Item, d), true, nil
+}
+
+func (s *Service) isOwnerInOffice(caller apikey.Caller) bool {
+	return s.Registry.Roster().State().StandingOn(caller.Owner, org.DateOf(s.Registry.Now())).MayTakeWork()
 }

@@ -132,7 +132,7 @@ func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal
 func (d *signInPageData) listPeople(room roster.State, day org.Date, query string) {
 	d.Query, _ = text.CleanLine(query, 0, roster.MaxName)
 	people := slices.DeleteFunc(slices.Clone(room.SortedPeople()), func(p roster.Person) bool {
-		return p.Kind == roster.KindProjector || p.HasExpired(day)
+		return p.Kind == roster.KindProjector || room.StandingOn(p.ID, day).HasExpired
 	})
 	people = text.FilterByName(people, d.Query, func(p roster.Person) string { return p.Name + " " + p.FullPosition() })
 	d.AsksPIN = false

@@ -56,6 +56,7 @@ var (
 	SubmitOfficial    = Kind{"inbox.submit_official", icons.FilePenLine}
 	CommentOnOfficial = Kind{"inbox.comment_on_official", icons.FilePenLine}
 	ApproveOfficial   = Kind{"inbox.approve_official", icons.FilePenLine}
+	ChooseSigner      = Kind{"inbox.choose_signer", icons.UserCheck}
 	EnterApproval     = Kind{"inbox.enter_approval", icons.FilePenLine}
 	SignOfficial      = Kind{"inbox.sign_official", icons.FilePenLine}
 	NumberOfficial    = Kind{"inbox.number_official", icons.FilePenLine}
@@ -71,6 +72,7 @@ var (
 	ReadAuditAlert    = Kind{"inbox.read_audit_alert", icons.Eye}
 	AcceptUnitDraft   = Kind{"inbox.accept_unit_draft", icons.Calendar}
 	ApproveExport     = Kind{"inbox.approve_export", icons.Download}
+	HandOver          = Kind{"inbox.hand_over", icons.Users}
 	SetUpOffice       = Kind{"inbox.set_up_office", icons.Settings}
 	JoinRoom          = Kind{"inbox.join_room", icons.Users}
 )
@@ -147,6 +149,14 @@ func (s Sources) roleRows() (out []Row) {
 		out = append(out, Row{Kind: ApproveExport, Route: route.Statistics{Section: "export"}})
 	}
 
+	for _, x := range s.Meetings.List.AwaitedHandovers {
+		section := "handover-person:" + string(x.Person)
+		if x.Unit != "" {
+			section = "handover-unit:" + string(x.Unit)
+		}
+		out = append(out, Row{Kind: HandOver, Title: x.Name, Route: route.Administration{Section: section}})
+	}
+
 	for _, r := range s.Meetings.List.RoomRequests {
 		out = append(out, Row{Kind: JoinRoom, Title: r.Name, Room: r.Room})
 	}
@@ -177,7 +187,7 @@ var kindByStep = map[official.Step]Kind{
 	official.StepSubmit: SubmitOfficial, official.StepComment: CommentOnOfficial, official.StepApprove: ApproveOfficial,
 	official.StepSign: SignOfficial, official.StepNumber: NumberOfficial, official.StepSeal: SealOfficial,
 	official.StepScan: ScanOfficial, official.StepIssue: IssueOfficial, official.StepEnterApproval: EnterApproval,
-	official.StepAmend: AmendOfficial, official.StepTransfer: TransferOfficial,
+	official.StepAmend: AmendOfficial, official.StepTransfer: TransferOfficial, official.StepNewSigner: ChooseSigner,
 }
 
 func (s Sources) officialRows() (out []Row) {

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/secretariat/entry"
@@ -231,7 +232,7 @@ func BuildView(c agenda.MeetingContext) View {
 	}
 
 	hasClosingRole := out.IsSecretary || out.IsLeader
-	out.CanClose = hasClosingRole && out.Stage == meeting.StageOpen && len(s.AwaitedMembers(c.View.Roster.RemovedPersonIDs)) == 0
+	out.CanClose = hasClosingRole && out.Stage == meeting.StageOpen && len(s.AwaitedMembers(c.View.Roster, org.DateOf(c.Now))) == 0
 
 	for _, d := range content.Documents {
 		if row := c.BuildDocumentRow(meeting.ConsultationItem, d); d.AddedAfterClose {
@@ -282,13 +283,15 @@ func buildMembers(c agenda.MeetingContext) (out []Member) {
 	answers := c.State.Secretariat[meeting.ConsultationItem].Answers
 	for _, who := range c.State.ConsultedMembers() {
 		p, _ := c.State.Person(who)
+		isAwaited := c.State.Phase != meeting.Closed && !c.State.HasAnswered(who)
+		isOutOfTerm := c.View.Roster.RemovedPersonIDs[who] || (isAwaited && c.State.IsOutOfTerm(who, c.View.Roster, org.DateOf(c.Now)))
 		m := Member{
 			PersonRow:   agenda.PersonRowOf(p),
 			HasAnswered: c.State.HasAnswered(who),
-			HasLeft:     !c.State.People[who].Member || c.View.Roster.RemovedPersonIDs[who],
+			HasLeft:     !c.State.People[who].Member || isOutOfTerm,
 		}
 
-		m.CanRejoin = m.HasLeft && !c.View.Roster.RemovedPersonIDs[who]
+		m.CanRejoin = m.HasLeft && !isOutOfTerm
 		m.RecusalReason = c.State.Contents[meeting.ConsultationItem].RecusalReason(who)
 		m.Answer, _ = answers.Find(who, false)
 		m.LateAnswer, _ = answers.Find(who, true)

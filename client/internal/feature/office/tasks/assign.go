@@ -9,7 +9,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -26,7 +26,7 @@ type AssignOptions struct {
 	// for whom the user may assign tasks: the chairs of the loaded meetings in which the user is a secretary.
 	CanAssignInOwnName     bool
 	ChairsUserMayAssignFor []device.PersonRow
-	// People lists everyone on the roster, by rank. RecentAssignees lists the people to whom the user recently assigned
+	// People lists everyone who may take a task, by rank. RecentAssignees lists the people to whom the user recently assigned
 	// tasks.
 	People, RecentAssignees []device.PersonRow
 }
@@ -43,8 +43,9 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 	options := AssignOptions{CanAssignInOwnName: canAssignInOwnName(v), ChairsUserMayAssignFor: chairsUserMayAssignFor(v)}
 	options.CanAssign = options.CanAssignInOwnName || len(options.ChairsUserMayAssignFor) > 0
 
+	today := org.DateOf(v.Now(svc.device.Now()))
 	for _, p := range v.Roster.SortedPeople() {
-		if p.Kind != roster.KindProjector && !p.IsOutsider() {
+		if v.Roster.StandingOn(p.ID, today).MayTakeWork() {
 			options.People = append(options.People, device.NewPersonRow(p))
 		}
 	}
@@ -52,8 +53,8 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 	all := v.Tasks.All()
 	for i := len(all) - 1; i >= 0 && len(options.RecentAssignees) < maxRecentAssignees; i-- {
 		who := all[i].Assignee.Person
-		p, exists := v.Roster.People[who]
-		if exists &&
+		p := v.Roster.People[who]
+		if v.Roster.StandingOn(who, today).MayTakeWork() &&
 			all[i].MayActAsAssigner(v.Me.ID) &&
 			who != v.Me.ID &&
 			!slices.ContainsFunc(options.RecentAssignees, func(u device.PersonRow) bool { return u.ID == who }) {

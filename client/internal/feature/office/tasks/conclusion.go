@@ -28,12 +28,12 @@ type Conclusion struct {
 
 type readingInput struct {
 	Text, Day string
-	People    map[roster.PersonID]roster.Person
+	Room      roster.State
 	Item      meeting.AgendaItem
 }
 
 var readings = memo.New("read conclusion", func(in readingInput) task.Reading {
-	return task.Read(in.Text, task.Candidates(roster.State{People: in.People}, in.Item), in.Day)
+	return task.Read(in.Text, task.Candidates(in.Room, in.Item), in.Day)
 })
 
 func readConclusion(v session.View, meetingID string, item meeting.ItemID, text string) task.Reading {
@@ -42,7 +42,7 @@ func readConclusion(v session.View, meetingID string, item meeting.ItemID, text 
 	if saved, _ := m.Contents[item].Conclusion(); saved.Text != text {
 		key += "/typed"
 	}
-	return readings.Get(v.Memo, key, readingInput{Text: text, Day: m.DayOfItem(item), People: v.Roster.People, Item: m.Items[item]})
+	return readings.Get(v.Memo, key, readingInput{Text: text, Day: m.DayOfItem(item), Room: v.Roster, Item: m.Items[item]})
 }
 
 // SavedConclusion returns the text of an item's conclusion without what is still being typed.
@@ -239,10 +239,10 @@ func (svc *Service) TasksOfNotice(blank TaskDraft, text string) (suggested []Tas
 
 	v := svc.device.SessionView()
 	reading := readings.Get(v.Memo, blank.Source.Meeting+"/notice", readingInput{
-		Text:   text,
-		Day:    svc.today(),
-		People: v.Roster.People,
-		Item:   v.Meetings[blank.Source.Meeting].Items[blank.Source.Item],
+		Text: text,
+		Day:  svc.today(),
+		Room: v.Roster,
+		Item: v.Meetings[blank.Source.Meeting].Items[blank.Source.Item],
 	})
 	for _, s := range reading.Sentences {
 		hasTask := slices.ContainsFunc(all, func(r TaskRow) bool { return IsSameSentence(s.Description, r.Description) })

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/secretariat/entry"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
@@ -221,7 +222,7 @@ func (svc *Service) newTaskRowContext() taskRowContext {
 func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	me := s.view.Me.ID
 	r := TaskRow{
-		Task:             t.WithUnitNames(s.view.Roster.Org),
+		Task:             t.AsOf(s.view.Roster, org.DateOf(s.today)),
 		IsAssignee:       t.Assignee.Person == me,
 		IsApprover:       t.MayActAsAssigner(me),
 		HasUnsentCommand: s.hasUnsentCommand[t.ID],

@@ -28,6 +28,7 @@ const (
 	ActionTimestamp        Action = "timestamp"
 	ActionDownloadArchival Action = "download_archival"
 	ActionCorrect          Action = "correct"
+	ActionReplaceSigner    Action = "replace_signer" // a correction, because the signer has left
 	ActionChooseIssuing    Action = "choose_issuing"
 	ActionFillBlanks       Action = "fill_blanks"
 	ActionUploadText       Action = "upload_text"
@@ -56,6 +57,7 @@ var mainActionsByStep = map[official.Step][]Action{
 	official.StepRead:    {ActionDownload},
 
 	official.StepAmend:         {ActionAmend},
+	official.StepNewSigner:     {ActionChooseIssuing, ActionReplaceSigner, ActionSubmit},
 	official.StepTransfer:      {ActionAttachScan, ActionDownloadWord, ActionDownload},
 	official.StepEnterApproval: {ActionEnterApproval, ActionDownload},
 }
@@ -77,7 +79,7 @@ func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 	if v.Step == official.StepWait && len(v.PaperApprovers) > 0 {
 		wanted = mainActionsByStep[official.StepEnterApproval]
 	}
-	if v.Outdated {
+	if v.Outdated && v.Step != official.StepNewSigner {
 		wanted = []Action{ActionSubmit, ActionReturn}
 	}
 
@@ -122,7 +124,7 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionApprove, v.mayApprove, !v.Outdated)
 	allow(ActionEnterApproval, len(v.PaperApprovers) > 0, !v.Outdated)
 	allow(ActionReturn, chair || v.mayApprove, submitted)
-	allow(ActionSign, v.SignerRole != "")
+	allow(ActionSign, v.SignerRole != "", v.Office.DepartedSigner == "")
 	allow(ActionDownload, v.Hash != "")
 
 	// A secretary may also upload a file that another person has signed.
@@ -140,7 +142,8 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionUseTemplate, secretary, !frozen, v.IsGenerated, v.HasTemplate, !v.Settings.UseTemplate)
 	allow(ActionResetText, secretary, !frozen, !v.Ref.IsAdded(), v.Settings.UseTemplate || v.Settings.Source.Hash != "")
 	allow(ActionRemove, secretary, !frozen, v.Ref.IsAdded(), v.Version == 1)
-	allow(ActionCorrect, secretary, frozen, acceptsSubmission)
+	allow(ActionCorrect, secretary, frozen, acceptsSubmission, v.Step != official.StepNewSigner)
+	allow(ActionReplaceSigner, frozen, acceptsSubmission, v.Step == official.StepNewSigner)
 	allow(ActionAmend, v.AmendedDraft != "", secretary || chair)
 	allow(ActionCompare, v.isComparable())
 	allow(ActionDownloadWord, secretary, approved, v.InDocumentSystem, !v.IsImported)

@@ -3,6 +3,7 @@ package officialdocs
 import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 )
 
 // Vacancy is a role that minutes need, and that the user can give to one of their readers.
@@ -19,7 +20,7 @@ func BuildVacancies(c agenda.MeetingContext) (out []Vacancy) {
 		return nil
 	}
 
-	for _, v := range c.State.Vacancies(c.View.Roster.RemovedPersonIDs) {
+	for _, v := range c.State.Vacancies(c.View.Roster, org.DateOf(c.Now)) {
 		latest := c.State.OfficialDocument(v.Ref).Latest()
 		item := c.State.Items[v.Ref.Item]
 		if (v.Role == meeting.Chair || v.IsSecond) && latest.IsFrozen() {

@@ -3,6 +3,7 @@ package officialdocs
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"phonghop/client/internal/feature/meeting/agenda"
@@ -78,6 +79,7 @@ type OldScan struct {
 
 // View is the view model of one document.
 type View struct {
+	Office       OfficeChanges
 	Status       agenda.Status
 	MeetingTitle string
 	// Loaded is false until the device has the meeting. Visible is false if the document has nothing for the user.
@@ -224,7 +226,7 @@ func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Versi
 	row := Row{
 		Target:   Target{Meeting: c.ID, Ref: ref, Version: max(v.Version, 1)},
 		State:    v.State,
-		Step:     c.State.NextOfficialStep(c.Me, ref, c.Now),
+		Step:     c.State.OfficialStepOn(c.Me, ref, c.View.Roster, c.Now),
 		Number:   v.NumberText(),
 		Date:     v.Number.Day(),
 		Returned: !v.Returned.At.IsZero(),
@@ -351,6 +353,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		out.fillOpenPoints(c)
 	}
 
+	out.fillOfficeChanges(c, v)
 	out.fillScan(c, v)
 	out.fillWarnings(c, v)
 	out.omittedAssignees = status.OmittedAssignees
@@ -367,6 +370,37 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	return out
 }
 
+// OfficeChanges is what has changed in the office since a document's meeting, and concerns its issue.
+type OfficeChanges struct {
+	// DepartedSigner is the name of a signer who has left office, or "".
+	DepartedSigner string
+	// OldIssuerName and NewIssuerName are set for a secretary if the issuer has been renamed, and the document is not approved.
+	OldIssuerName, NewIssuerName string
+}
+
+func (v *View) fillOfficeChanges(c agenda.MeetingContext, version official.Version) {
+	room := c.View.Roster
+	today := org.DateOf(c.Now)
+	if signer, ok := meeting.DepartedSigner(version, c.State.Body, room, today); ok {
+		v.Office.DepartedSigner = signer.Name
+		v.mayApprove = false
+	}
+	if version.IsFrozen() || !v.Viewer.IsSecretary {
+		return
+	}
+
+	isSignedByChair := v.Issuing.Signer == "" && slices.Contains(v.Ref.Type.SignerRoles(), official.SecretarySigner)
+	if isSignedByChair && room.StandingOn(c.State.Presiding, today).HasLeft {
+		v.Office.DepartedSigner = c.PersonName(c.State.Presiding)
+	}
+
+	present := room.Org.Units[v.Issuing.Issuer]
+	if old := room.Org.UnitOn(present.ID, c.State.DayOfNames(v.Ref, org.Issuing{}, c.Now)); old.IsRenamedBy(present) {
+		v.Office.OldIssuerName = strings.Join(old.Letterhead.Name, " ")
+		v.Office.NewIssuerName = strings.Join(present.Letterhead.Name, " ")
+	}
+}
+
 // fillOpenPoints adds what can still be resolved in a document that is not approved.
 func (v *View) fillOpenPoints(c agenda.MeetingContext) {
 	isEditor := v.Viewer.IsSecretary || v.Viewer.IsChair
@@ -376,7 +410,7 @@ func (v *View) fillOpenPoints(c agenda.MeetingContext) {
 	}
 
 	if v.Viewer.IsSecretary {
-		v.Problems = c.State.Review(v.Ref)
+		v.Problems = c.State.Review(v.Ref, c.View.Roster)
 	}
 }
 

@@ -18,7 +18,7 @@ type Problem struct {
 func (svc *Service) Review(meetingID string, ref meeting.OfficialRef) (out []Problem) {
 	c := svc.currentContext(meetingID)
 	numbers := c.State.ItemNumbers()
-	for _, p := range c.State.Review(ref) {
+	for _, p := range c.State.Review(ref, c.View.Roster) {
 		row := Problem{Problem: p, ItemNumber: numbers[p.Item], PersonName: c.PersonName(p.Person)}
 		data := c.State.Secretariat[p.Item]
 		if o, ok := data.Objection(p.Subject); ok && p.Kind == meeting.OpenObjection {

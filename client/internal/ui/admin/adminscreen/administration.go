@@ -5,12 +5,14 @@ package adminscreen
 
 import (
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/admin/handover"
 	"phonghop/client/internal/ui/admin/roomadmin"
 	"phonghop/client/internal/ui/admin/rules"
 	"phonghop/client/internal/ui/admin/section"
@@ -22,6 +24,8 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
 var _ = shell.Handle(func(env shell.Env, r route.Administration) {
@@ -92,13 +96,21 @@ func (s *Screen) Section() string { return s.tab.id }
 // Show opens the section or tab with an ID. If the user may not see that one, it opens another tab of the same section, or
 // else their first section. The ID "invitation" lets a unit's administrator name who attends a meeting.
 func (s *Screen) Show(id string) {
-	if id != "invitation" {
-		s.open(s.allowedTabs().find(id))
-	} else {
+	name, holder, _ := strings.Cut(id, ":")
+	switch name {
+	case "invitation":
 		s.Show("units")
 		if s.tab.id == "units" {
 			s.units.OpenInvitation()
 		}
+	case "handover-person":
+		s.Show("people")
+		handover.Open(s.env, s.host, roster.Holder{Person: roster.PersonID(holder)})
+	case "handover-unit":
+		s.Show("units")
+		handover.Open(s.env, s.host, roster.Holder{Unit: org.UnitID(holder)})
+	default:
+		s.open(s.allowedTabs().find(id))
 	}
 }
 

@@ -4,10 +4,13 @@ import (
 	"maps"
 	"slices"
 
+	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -85,14 +88,14 @@ func (x *personFields) contact() roster.Contact {
 // readValidValues returns the form's values. For each field with invalid input, it uses the value from base.
 func (x *personFields) readValidValues(base profile) profile {
 	p := x.readPerson(base.person.ID)
-	p.Name = x.name.ValueOr(base.person.Name)
+	p.Name = base.person.Name
 	p.Position = x.position.ValueOr(base.person.Position)
 	p.Unit = x.unit.ValueOr(base.person.Unit)
 
 	if x.sortOrder.ErrorText() != "" {
 		p.Order = base.person.Order
 	}
-	if x.lastDay.ErrorText() != "" {
+	if x.lastDay.ErrorText() != "" || !p.IsOutsider() {
 		p.Until = base.person.Until
 	}
 
@@ -158,7 +161,16 @@ func (rp *Pages) editPerson(p device.PersonRow) {
 		}
 	}
 
-	x.form.Open(i18n.T("common.edit"), i18n.T("common.done"), x.objects()...)
+	rename := section.Button("renaming.title", icons.Pencil, func() {
+		if x.form.Flush() {
+			x.form.Close()
+			rp.openRenamingForm(p.ID)
+		}
+	})
+
+	objects := x.objects()
+	objects[0] = widget.Column(4, widget.NewText(p.Name, widget.StyleHeading), section.Row(rename))
+	x.form.Open(i18n.T("common.edit"), i18n.T("common.done"), objects...)
 }
 
 func mergePerson(current, from, to roster.Person, ifUnchanged bool) roster.Person {

@@ -10,6 +10,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/ui/admin/handover"
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/kit/form"
@@ -27,8 +28,9 @@ import (
 type personModel struct {
 	person   device.PersonRow
 	contact  roster.Contact
-	isLocked bool
-	homeRoom string // of a guest from another room
+	isLocked bool     // or the account has a last day
+	lastDay  org.Date // of a person who has left
+	homeRoom string   // of a guest from another room
 }
 
 // openPerson shows the details and actions of a person on the roster.
@@ -56,7 +58,13 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 	pushPanel(rp, func() (personModel, bool) {
 		v := rp.roster()
 		p, ok := v.Person(id)
-		return personModel{person: p, contact: rp.contactsByPerson[id], isLocked: v.Locked[id], homeRoom: rp.homeRooms[id]}, ok
+		return personModel{
+			person:   p,
+			contact:  rp.contactsByPerson[id],
+			isLocked: v.Locked[id] || (p.Person().Kind == roster.KindPerson && p.Person().Until != ""),
+			lastDay:  v.Departed[id],
+			homeRoom: rp.homeRooms[id],
+		}, ok
 	}, func(m personModel) fyne.CanvasObject {
 		p := m.person
 		lock := deskui.LockButton(rp.host, p.Name, m.isLocked, func() {
@@ -78,8 +86,50 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 		edit := widget.NewButton(i18n.T("common.edit"), widget.ButtonFilled, func() { rp.editPerson(p) }).WithIcon(icons.Pencil)
 		return pane.FormLayout(p.Name, rp.host.Back, widget.DialogButtons(edit), failure.Object(),
 			section.Facts("desk.column_position", p.FullPosition(), "emails.mail", m.contact.Mail, "emails.phone", m.contact.Phone),
+			rp.officeActions(m),
 			section.Heading(i18n.T("accounts.title")), rp.signInActions(m, onResult), section.Row(lock, remove))
 	})
+}
+
+// officeActions shows the last day of a member of the staff who has left, and offers a new name and the handover.
+func (rp *Pages) officeActions(m personModel) fyne.CanvasObject {
+	out := widget.Column(theme.Gap)
+	if m.lastDay != "" {
+		out.Add(widget.NewText(i18n.T("handover.last_day", datefmt.Day(m.lastDay)), widget.StyleBody))
+	}
+
+	buttons := []fyne.CanvasObject{section.Button("renaming.title", icons.Pencil, func() { rp.openRenamingForm(m.person.ID) })}
+	if m.person.Person().Kind == roster.KindPerson {
+		buttons = append(buttons, handover.Button(rp.env, rp.host, roster.Holder{Person: m.person.ID}))
+	}
+
+	out.Add(section.Row(buttons...))
+	return out
+}
+
+// openRenamingForm changes a person's name. It is not among the fields that save themselves, because it needs an answer first.
+func (rp *Pages) openRenamingForm(id meeting.PersonID) {
+	p, _ := rp.roster().Person(id)
+	f := form.New(rp.host, "rename", string(id))
+	name := f.AddInput(i18n.T("desk.person_name"), "", p.Name, true, roster.MaxName)
+	question := deskui.AddRenamingFields(f, rp.env.RoomAdmin.Org().Me.Today)
+
+	f.Save = func() error {
+		renaming, err := question.Value()
+		if err != nil {
+			return err
+		}
+
+		current, _ := rp.roster().Person(id)
+		renamed := current.Person().WithExplicitRoles()
+		renamed.Name = name.Value()
+		request := protocol.SavePerson.With(renamed, string(id))
+		request = request.Query("named_from", string(renaming.From)).Flag("is_correction", renaming.IsCorrection)
+		rp.host.Server.Send(request.Call, nil, f.BeginRequest(nil))
+		return nil
+	}
+
+	f.Open(i18n.T("renaming.title"), i18n.T("common.save"), name.Object(), question.Object)
 }
 
 // signInActions lists the remedies for a person who cannot sign in, or has lost a device.

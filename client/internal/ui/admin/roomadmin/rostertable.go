@@ -19,6 +19,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -36,9 +37,10 @@ type rosterPage struct {
 }
 
 type rosterModel struct {
-	people  []device.PersonRow
-	locked  map[meeting.PersonID]bool
-	canEdit bool
+	people   []device.PersonRow
+	locked   map[meeting.PersonID]bool
+	departed map[meeting.PersonID]org.Date
+	canEdit  bool
 	// contactsVersion and editCount stand for the contacts and the pending edits, which are changed in place.
 	contactsVersion, editCount int
 }
@@ -66,6 +68,7 @@ func (x *rosterPage) model() any {
 	x.shown = rosterModel{
 		people:          v.People,
 		locked:          v.Locked,
+		departed:        v.Departed,
 		canEdit:         v.CanEdit,
 		contactsVersion: x.contactsVersion,
 		editCount:       x.editCount,
@@ -106,7 +109,10 @@ func (x *rosterPage) list() section.Listing {
 
 	for _, p := range m.people {
 		row := table.Row{ID: string(p.ID), Cells: x.cells(p, m.canEdit)}
-		if m.locked[p.ID] {
+		if m.departed[p.ID] != "" {
+			row.Cells[0].Text = i18n.JoinWithDots(p.Name, i18n.T("handover.has_left"))
+			row.Cells[0].Color = theme.SecondaryTextColor
+		} else if m.locked[p.ID] {
 			row.Cells[0].Text = i18n.JoinWithDots(p.Name, i18n.T("accounts.locked"))
 			row.Cells[0].Icon = icons.Lock
 		}

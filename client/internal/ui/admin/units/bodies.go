@@ -22,8 +22,6 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-var roleKeys = map[org.Role]string{org.Chairman: "bodies.chairman", org.ViceChairman: "bodies.vice", org.OrdinaryMember: "bodies.member"}
-
 // Bodies returns the table of the standing bodies.
 func (up *Pages) Bodies() *section.View {
 	view := section.NewTable(func() any { return up.service.Org() }, up.listBodies, func(id string) { up.openBody(org.BodyID(id)) })
@@ -66,9 +64,9 @@ func (up *Pages) listBodies() section.Listing {
 	return l
 }
 
-// CountMembers counts the members that a body has on a day, and that are on the roster.
+// CountMembers counts the members that a body has on a day, without those who have left.
 func CountMembers(room roster.State, body org.BodyID, day org.Date) int {
-	return len(slices.DeleteFunc(room.Org.MembersOn(body, day), func(m org.Membership) bool { return room.People[m.Person].ID == "" }))
+	return len(room.MembersOn(body, day))
 }
 
 // changeBody returns the change that edits the current version of a body.
@@ -94,7 +92,7 @@ func (up *Pages) openBody(id org.BodyID) *page {
 		members := slices.SortedStableFunc(slices.Values(b.Members), func(a, b org.Membership) int { return cmp.Compare(rank(a), rank(b)) })
 		rows := make([]table.Row, len(members))
 		for i, m := range members {
-			rows[i] = personRow(v, i, m.Person, i18n.T(roleKeys[m.Role]), m.Period)
+			rows[i] = personRow(v, i, m.Person, deskui.BodyRoleLabel(m.Role), m.Period)
 		}
 
 		return p.layout(b.Name, up.host.Back, nil, section.Note(i18n.N("bodies.members", CountMembers(v.Room, id, v.Me.Today))),
@@ -146,7 +144,7 @@ func (up *Pages) editMembership(v admin.OrgView, id org.BodyID, m org.Membership
 	name := cmp.Or(v.Room.People[m.Person].Name, i18n.T("desk.not_in_roster"))
 	f := form.New(up.host, "member", string(id), string(m.Person), string(m.From))
 	role := deskui.NewIDDropDown(i18n.T("desk.column_role"), []org.Role{org.Chairman, org.ViceChairman, org.OrdinaryMember}, m.Role,
-		func(r org.Role) input.MenuOption { return input.MenuOption{Label: i18n.T(roleKeys[r])} })
+		func(r org.Role) input.MenuOption { return input.MenuOption{Label: deskui.BodyRoleLabel(r)} })
 	dates, readPeriod := addPeriodInputs(f, m.Period)
 
 	replace := func(with ...org.Membership) org.Change {
@@ -221,13 +219,13 @@ func (up *Pages) editBody(b org.Body) {
 	}
 
 	f.Save = func() error {
-		up.service.ChangeOrg(up.changeBody(id, func(b *org.Body) {
+		up.saveNames(f, up.changeBody(id, func(b *org.Body) {
 			b.Name = name.Value()
 			b.Unit = unit.Selected()
 			b.Rules = chosenRules()
 			b.Dissolved = dissolved.SelectedIndex() == 0
 			b.IsCouncil = council.SelectedIndex() == 0
-		}), f.BeginRequest(nil))
+		}))
 		return nil
 	}
 

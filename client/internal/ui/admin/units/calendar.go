@@ -252,7 +252,7 @@ func (c *calendar) openMeeting(id string) {
 
 		if slices.Contains(m.Roles, meeting.Secretary) {
 			objects = append(objects, widget.NewWrappingRow(0, section.Button("common.open", icons.Calendar, func() {
-				c.shell.Go(route.Meeting{ID: id})
+				c.env.Shell.Go(route.Meeting{ID: id})
 			})))
 		}
 

@@ -82,8 +82,8 @@ func (up *Pages) buildDocumentSystem(structure org.State) fyne.CanvasObject {
 		}
 
 		up.service.ChangeOrg(change, up.host.Lifecycle.MainThreadCallback(func(err error) {
-			up.shell.ShowErrorToast(err)
-			up.shell.Redraw()
+			up.env.Shell.ShowErrorToast(err)
+			up.env.Shell.Redraw()
 		}))
 	})
 
@@ -118,6 +118,7 @@ func (up *Pages) listDefaults() section.Listing {
 	}
 
 	room := up.service.Org().Room
+	today := up.service.Org().Me.Today
 	for _, b := range slices.DeleteFunc(room.Org.SortedBodies(), func(b org.Body) bool { return b.Dissolved }) {
 		for _, kind := range official.AllKinds() {
 			value, isSet := b.Documents[org.DocumentKind(kind)]
@@ -127,7 +128,7 @@ func (up *Pages) listDefaults() section.Listing {
 				signer = table.Cell{Text: i18n.T("issuer.not_set"), Color: theme.SecondaryTextColor}
 			case signer.Text == "" && slices.Contains(kind.SignerRoles(), official.SecretarySigner):
 				signer.Text = i18n.T("role.chair")
-			case signer.Text == "":
+			case signer.Text == "" || room.StandingOn(value.Signer, today).HasLostCapacity(b.ID, value.Capacity):
 				signer = table.ChipCell(i18n.T("issuer.needs_signer"), widget.ChipWaiting)
 			}
 
@@ -214,6 +215,7 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 	depth := up.host.Stack.Depth() + 1
 	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
 		change := office.Propose(v.Room.Org)
+		isFirstSetup := len(v.Room.Org.IssuingBody("").Documents) == 0
 		room := v.Room
 		room.Org = org.Apply(room.Org, change)
 
@@ -238,13 +240,17 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 			}
 		}
 
+		closePages := func() {
+			if up.host.Stack.Depth() == depth { // the user may have left the page
+				up.host.Back()
+				f.Close()
+			}
+		}
 		confirm := widget.NewButton(i18n.T("setup.confirm"), widget.ButtonFilled, func() {
-			up.service.ChangeOrg(change, p.onResult(func() {
-				if up.host.Stack.Depth() == depth { // the user may have left the page
-					up.host.Back()
-					f.Close()
-				}
-			}))
+			change.Renaming.IsCorrection = isFirstSetup // it only completes the names that a staff list has brought in
+			if isFirstSetup || !up.askWhyRenamed(change, closePages) {
+				up.service.ChangeOrg(change, p.onResult(closePages))
+			}
 		})
 
 		return p.layout(i18n.T("setup.title"), up.host.Back, widget.DialogButtons(confirm), objects...)
@@ -309,7 +315,7 @@ func (up *Pages) editLetterhead(u org.Unit) {
 		current := structure.Units[u.ID]
 		current.Letterhead = org.Letterhead{Superior: superior(), Name: name(), Place: place.Value()}
 		current.Letterhead.UsesDocumentSystem = structure.UsesDocumentSystem()
-		up.service.ChangeOrg(org.Change{Units: []org.Unit{current}}, f.BeginRequest(nil))
+		up.saveNames(f, org.Change{Units: []org.Unit{current}})
 		return nil
 	}
 

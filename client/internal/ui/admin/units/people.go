@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"time"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/admin/handover"
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/kit/form"
@@ -42,7 +42,10 @@ func (up *Pages) openUnit(id org.UnitID) {
 		}
 
 		if v.MayManage("") {
-			buttons = append(buttons, section.Button("letterhead.title", icons.FileText, func() { up.editLetterhead(u) }))
+			buttons = append(buttons,
+				section.Button("letterhead.title", icons.FileText, func() { up.editLetterhead(u) }),
+				handover.Button(up.env, up.host, roster.Holder{Unit: id}),
+			)
 		}
 
 		summary := v.Room.Org.PathText(id)
@@ -66,7 +69,7 @@ func (p *page) chooseAdmins(v admin.OrgView, u org.Unit) {
 		p.host,
 		i18n.T("units.admins"),
 		v.Room,
-		func(meeting.PersonID) bool { return true },
+		v.IsInOffice,
 		u.Admins,
 		func(people []meeting.PersonID) {
 			if u, ok := p.service.Org().Room.Org.Units[u.ID]; ok {
@@ -175,38 +178,15 @@ func personTable(rows []table.Row, onActivated func(index int)) *table.Table {
 
 // addPeriodInputs adds the fields for a first and a last day to a form. It returns them with a function that reads them.
 func addPeriodInputs(f *form.Form, period org.Period) (fields fyne.CanvasObject, read func() org.Period) {
-	add := func(labelKey string, day org.Date) (*form.Input, func() org.Date) {
-		in := f.AddInput(i18n.T(labelKey), "", datefmt.Day(day), false, 20)
-		f.ConfigureAsDateInput(in)
-		parse := func(text string) org.Date {
-			if d, ok := form.ParseDate(text, f.Now()); ok {
-				return org.Date(d.AtMinuteOfDay(12 * 60).Format(time.DateOnly))
-			}
-			if t, err := time.Parse("2/1/2006", text); err == nil { // ParseDate refuses years before 2000
-				return org.Date(t.Format(time.DateOnly))
-			}
-			return ""
-		}
+	from := deskui.AddDayInput(f, i18n.T("units.from"), period.From, false)
+	until := deskui.AddDayInput(f, i18n.T("units.until"), period.Until, false)
 
-		in.Normalize = func(text string) string { return datefmt.Day(parse(text)) }
-		in.Validate = func(text string) string {
-			if parse(text) == "" {
-				return i18n.T("desk.date_bad")
-			}
-			return ""
-		}
-
-		return in, func() org.Date { return parse(in.Value()) }
-	}
-
-	from, readFrom := add("units.from", period.From)
-	until, readUntil := add("units.until", period.Until)
 	return widget.Column(
 			4,
 			pane.EqualColumnsOrStack(theme.Gap, 220, from.Field, until.Field),
 			widget.NewText(i18n.T("units.period_help"), widget.StyleSecondary),
 		),
-		func() org.Period { return org.Period{From: readFrom(), Until: readUntil()} }
+		func() org.Period { return org.Period{From: from.Day(), Until: until.Day()} }
 }
 
 // editPosition opens the form for a position, and the person's account. stored is zero for a new position.

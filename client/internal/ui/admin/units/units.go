@@ -5,6 +5,7 @@ package units
 
 import (
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"github.com/google/uuid"
@@ -27,7 +28,7 @@ import (
 
 // Pages opens the pages. Use it only on the main goroutine.
 type Pages struct {
-	shell   *shell.Shell
+	env     shell.Env
 	host    *pane.Host
 	service *admin.RoomService
 	room    *roomadmin.Pages
@@ -35,7 +36,7 @@ type Pages struct {
 
 // New creates the pages. room adds the people of an imported workbook to the roster.
 func New(env shell.Env, host *pane.Host, room *roomadmin.Pages) *Pages {
-	return &Pages{shell: env.Shell, host: host, service: env.RoomAdmin, room: room}
+	return &Pages{env: env, host: host, service: env.RoomAdmin, room: room}
 }
 
 // page is an open page that is built from the OrgView, and shows the error of its last request.
@@ -207,6 +208,8 @@ func (up *Pages) editUnit(u org.Unit) {
 	}
 
 	name := f.AddInput(i18n.T("units.name"), "", u.Name, true, org.MaxText)
+	shortNames := f.AddInput(i18n.T("units.short_names"), i18n.T("units.short_names_hint"), strings.Join(u.ShortNames, "; "), false,
+		org.MaxShortNames*org.MaxText)
 	parents := slices.DeleteFunc(append([]org.UnitID{""}, deskui.ActiveUnits(v.Room.Org, u.Parent)...), func(id org.UnitID) bool {
 		return !v.MayManage(id) || v.Room.Org.IsWithin(id, u.ID)
 	})
@@ -216,15 +219,16 @@ func (up *Pages) editUnit(u org.Unit) {
 
 	f.Save = func() error {
 		u.Name = name.Value()
+		u.ShortNames = strings.Split(shortNames.Value(), ";")
 		u.Parent = parent.Selected()
 		u.Dissolved = dissolved.SelectedIndex() == 0
 		u.Admins = up.service.Org().Room.Org.Units[u.ID].Admins
-		up.service.ChangeOrg(org.Change{Units: []org.Unit{u}}, f.BeginRequest(nil))
+		up.saveNames(f, org.Change{Units: []org.Unit{u}})
 		return nil
 	}
 
 	if isNew {
-		f.Open(i18n.T("units.add"), i18n.T("common.add"), name.Object(), parent.Field)
+		f.Open(i18n.T("units.add"), i18n.T("common.add"), name.Object(), shortNames.Field, parent.Field)
 		return
 	}
 
@@ -232,6 +236,7 @@ func (up *Pages) editUnit(u org.Unit) {
 		u.Name,
 		i18n.T("common.save"),
 		name.Object(),
+		shortNames.Field,
 		parent.Field,
 		dissolved.Object(i18n.T("schedule.state")),
 		up.deleteButton(f, u.Name, func() org.Change {

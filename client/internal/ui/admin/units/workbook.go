@@ -22,7 +22,7 @@ func (p *page) exportWorkbook() {
 }
 
 func (p *page) importWorkbook() {
-	p.shell.Files.WithExtensions(".xlsx").Pick(false, func(files []desk.File) {
+	p.env.Shell.Files.WithExtensions(".xlsx").Pick(false, func(files []desk.File) {
 		if len(files) > 0 {
 			p.service.PreviewImport(files[0], func(preview protocol.ImportPreview, err error) {
 				p.onResult(func() { p.openPreview(preview) })(err)

@@ -144,3 +144,9 @@ func LockButton(h *pane.Host, name string, locked bool, toggle func()) *widget.B
 		}, toggle)
 	}).WithIcon(icons.Lock)
 }
+
+// BodyRoleLabel returns the name of an office in a standing body.
+func BodyRoleLabel(role org.Role) string {
+	keys := map[org.Role]string{org.Chairman: "bodies.chairman", org.ViceChairman: "bodies.vice", org.OrdinaryMember: "bodies.member"}
+	return i18n.T(keys[role])
+}

@@ -15,7 +15,9 @@ func (pp *Pages) HandoverStep() pane.Step {
 	m := pp.meeting
 	v := pp.env.RoomAdmin.Org()
 
-	isRoomSecretary := func(id meeting.PersonID) bool { return v.Room.People[id].IsSecretary() && !v.Room.Locked[id] }
+	isRoomSecretary := func(id meeting.PersonID) bool {
+		return v.Room.People[id].IsSecretary() && v.Room.StandingOn(id, v.Me.Today).MayTakeWork()
+	}
 	if isRoomSecretary(v.Me.Person) {
 		return pane.Step{
 			Label:   i18n.T("desk.step_accept"),

@@ -169,6 +169,11 @@ func (pp *Pages) participantDetails(p desk.ParticipantRow) string {
 	if p.IsExcluded {
 		out = i18n.Join("\n", out, i18n.T("reopen.guest_excluded"))
 	}
+	if p.HasLeft {
+		out = i18n.Join("\n", out, i18n.T("desk.left_before_meeting"))
+	} else if p.Lapsed.IsSet && p.InRoster {
+		out = i18n.Join("\n", out, i18n.T("desk.out_of_term"))
+	}
 	if !p.InRoster {
 		out = i18n.Join("\n", out, i18n.T("desk.not_in_roster"))
 	}

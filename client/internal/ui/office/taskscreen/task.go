@@ -240,6 +240,7 @@ var historyStyleByEventKind = map[string]struct {
 	task.Amended{}.Kind():            {icons.Pencil, "task.did.amended"},
 	task.RemindersSet{}.Kind():       {icons.Bell, "task.did.rules_set"},
 	task.TakenOver{}.Kind():          {icons.Users, "task.did.taken_over"},
+	task.HandedOver{}.Kind():         {icons.Users, "task.did.handed_over"},
 	task.PersonRemoved{}.Kind():      {icons.LogOut, "task.did.person_left"},
 }
 

@@ -111,7 +111,7 @@ func (e *Editor) FixIssuer(id org.UnitID) {
 }
 
 func (e *Editor) people() (out []org.PersonID) {
-	for _, p := range e.room.SortedPeople() {
+	for _, p := range e.room.PeopleOn(org.DateOf(e.form.Now())) {
 		if p.Kind == roster.KindPerson {
 			out = append(out, p.ID)
 		}

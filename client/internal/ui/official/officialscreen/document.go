@@ -205,7 +205,7 @@ func (v *document) buildObjectionBanners() []fyne.CanvasObject {
 
 // buildNotices returns the banners that the user must see before acting.
 func (v *document) buildNotices() []fyne.CanvasObject {
-	out := append(v.buildConclusionsBanner(), v.buildObjectionBanners()...)
+	out := slices.Concat(v.buildConclusionsBanner(), v.buildObjectionBanners(), v.buildOfficeBanners())
 	add := func(kind widget.BannerKind, text string) { out = append(out, widget.NewBanner(kind, text, "", nil)) }
 	switch {
 	case v.busyKey != "":

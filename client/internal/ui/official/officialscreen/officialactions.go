@@ -51,6 +51,7 @@ var actionButtons = map[officialdocs.Action]actionButton{
 	officialdocs.ActionTimestamp:        {"issuing.timestamp", icons.Clock, (*document).addTimestamp, true},
 	officialdocs.ActionDownloadArchival: {"issuing.download_archival", icons.Download, (*document).downloadArchival, true},
 	officialdocs.ActionCorrect:          {"issuing.correct", icons.RotateCcw, (*document).openCorrectionForm, false},
+	officialdocs.ActionReplaceSigner:    {"issuing.replace_signer", icons.UserCheck, (*document).replaceSigner, false},
 	officialdocs.ActionChooseIssuing:    {"issuing.choose_issuing", icons.UserCheck, (*document).openIssuingForm, true},
 	officialdocs.ActionFillBlanks:       {"issuing.fill_blanks", icons.Pencil, (*document).openBlanksForm, true},
 	officialdocs.ActionUploadText:       {"issuing.upload_text", icons.Upload, (*document).uploadText, true},

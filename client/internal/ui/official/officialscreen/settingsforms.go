@@ -60,6 +60,7 @@ func (v *document) openIssuingForm() {
 				m.Settings.Subject = subject.Value()
 			}
 			m.Settings.Issuing = editor.Value()
+			m.Settings.Issuing.UsesPresentName = m.Issuing.UsesPresentName
 			v.failure = ""
 			v.Official.Configure(m.Target, m.Settings, nil, f.BeginRequest(nil))
 			return nil

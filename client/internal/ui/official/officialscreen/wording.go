@@ -47,6 +47,7 @@ var stepKeys = map[official.Step]string{
 	official.StepNumber: "issuing.step_number", official.StepSeal: "issuing.step_seal", official.StepScan: "issuing.step_scan",
 	official.StepIssue: "issuing.step_issue", official.StepEnterApproval: "issuing.step_enter_approval",
 	official.StepAmend: "issuing.step_amend", official.StepTransfer: "issuing.step_transfer",
+	official.StepNewSigner: "issuing.step_new_signer",
 }
 
 // stepText returns one line with the user's next step, or with the number of an issued document. It may be empty.

@@ -18,6 +18,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
 )
 
 var minutesRef = meeting.OfficialRef{Type: official.Minutes}
@@ -90,7 +91,7 @@ func TestPastMeetingOfThreeItemsTakesFewClicks(t *testing.T) {
 		apptest.ExpectEqual(r, "the time in lists", i18n.FormatTimeRange(s.Starts, s.Ends), i18n.FormatDate(day))
 		apptest.ExpectEqual(r, "the chair", s.Presiding, meeting.PersonID(apptest.Chair))
 		apptest.ExpectEqual(r, "the number of participants", len(s.People), 5)
-		apptest.ExpectEqual(r, "the review", s.Review(minutesRef), []meeting.Problem{{Kind: meeting.NoTimes, Sitting: 1}})
+		apptest.ExpectEqual(r, "the review", s.Review(minutesRef, roster.State{}), []meeting.Problem{{Kind: meeting.NoTimes, Sitting: 1}})
 		apptest.ExpectEqual(r, "the verdict", s.Contents[s.Agenda[2]].Votes[0].Result.Verdict, poll.Passed)
 		for _, id := range s.Agenda {
 			apptest.ExpectEqual(r, "the turns", turnsOf(s, id), []string{"Lò Văn Pản: Đề nghị.", "Vi Thị Sen: Nhất trí."})
@@ -150,7 +151,7 @@ func TestReviewLeadsToEachRemedy(t *testing.T) {
 		)
 		r.Do(apptest.Chair, meeting.Close{})
 		kinds := func() (out []meeting.ProblemKind) {
-			for _, p := range r.State().Review(minutesRef) {
+			for _, p := range r.State().Review(minutesRef, roster.State{}) {
 				out = append(out, p.Kind)
 			}
 			return out

@@ -223,6 +223,10 @@ func (v *reviewPage) remedies(group []minutes.Problem) (out []fyne.CanvasObject)
 		if p.Kind == meeting.RollDiffers {
 			add("attendance.title", func() { v.Shell.Go(route.RecordedAttendance{Meeting: meetingID}) })
 		}
+	case meeting.NotMember, meeting.MemberNotListed:
+		add("record_review.apply_terms", func() { v.Shell.ShowErrorToast(v.Device.Submit(meetingID, meeting.ApplyTerms{})) })
+	case meeting.NotMemberInVote:
+		show("record_review.show", "")
 	case meeting.NoAmendedText:
 		add("amended.title", func() {
 			v.Shell.Go(route.AmendedText{Meeting: meetingID, Item: p.Item, Document: meeting.DocumentID(p.Subject)})

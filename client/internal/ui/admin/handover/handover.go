@@ -1,0 +1,263 @@
+// Package handover has the form on which an administrator passes on what a person or a unit holds (SPEC [U18]). Use it only on the main
+// goroutine.
+package handover
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/ui/admin/section"
+	"phonghop/client/internal/ui/desk/deskui"
+	"phonghop/client/internal/ui/kit/form"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
+)
+
+// Open fetches what a person or a unit holds, and opens the form.
+func Open(env shell.Env, host *pane.Host, from roster.Holder) {
+	request := protocol.ListHoldings.At().Query("person", string(from.Person)).Query("unit", string(from.Unit))
+	pane.Fetch(host, request, func(found protocol.Holdings, err error) {
+		env.Shell.ShowErrorToast(err)
+		if err == nil {
+			openForm(env, host, from, found)
+		}
+	})
+}
+
+// Button returns the button that calls Open.
+func Button(env shell.Env, host *pane.Host, from roster.Holder) fyne.CanvasObject {
+	return section.Button("handover.title", icons.Users, func() { Open(env, host, from) })
+}
+
+type page struct {
+	env  shell.Env
+	host *pane.Host
+	view admin.OrgView
+	from roster.Holder
+	all  protocol.Holdings
+
+	form      *form.Form
+	successor *deskui.IDDropDown[roster.Holder]
+	firstDay  *deskui.DayInput
+	leaves    *form.OptionGroup
+	// chosen has the IDs of the holdings that pass, in no particular order.
+	chosen []string
+}
+
+func openForm(env shell.Env, host *pane.Host, from roster.Holder, all protocol.Holdings) {
+	p := &page{env: env, host: host, view: env.RoomAdmin.Org(), from: from, all: all}
+	p.form = form.New(host, "handover", string(from.Person), string(from.Unit))
+	for _, h := range all.Holdings {
+		if !h.IsRestricted && h.Kind != roster.HoldsSignature {
+			p.chosen = append(p.chosen, h.ID())
+		}
+	}
+
+	standing := p.view.Room.StandingOn(from.Person, p.view.Me.Today)
+	firstDay := p.view.Me.Today
+	if standing.LastDay != "" {
+		firstDay = standing.LastDay.AddDays(1)
+	}
+
+	leavesKey := "handover.person_leaves"
+	if from.Unit != "" {
+		leavesKey = "handover.unit_leaves"
+	}
+
+	p.successor = p.newSuccessorField()
+	p.firstDay = deskui.AddDayInput(p.form, i18n.T("handover.first_day"), firstDay, true)
+	p.leaves = form.NewOptionGroup(true, []string{i18n.T(leavesKey)})
+	p.leaves.Set(0, standing.HasLeft || p.view.Room.Org.Units[from.Unit].Dissolved)
+	p.form.NonTextControlValues = func() any { return []any{p.successor.Selected(), p.leaves.SelectedIndex()} }
+	p.form.Save = p.save
+
+	objects := []fyne.CanvasObject{
+		widget.NewText(cmp.Or(p.view.Room.NameOf(from), i18n.T("desk.not_in_roster")), widget.StyleHeading),
+		p.successor.Field,
+		p.firstDay.Field,
+		widget.NewWrappingRow(0, p.leaves.Buttons[0]),
+		section.Note(i18n.T(leavesKey + "_help")),
+	}
+	p.form.Open(i18n.T("handover.title"), i18n.T("handover.title"), append(objects, p.buildHoldings()...)...)
+}
+
+func (p *page) newSuccessorField() *deskui.IDDropDown[roster.Holder] {
+	room := p.view.Room
+	candidates := []roster.Holder{{}}
+	if p.from.Unit != "" {
+		for _, id := range deskui.ActiveUnits(room.Org, "") {
+			candidates = append(candidates, roster.Holder{Unit: id})
+		}
+	} else {
+		for _, person := range p.view.People() {
+			if person.ID != p.view.Me.Person && room.StandingOn(person.ID, p.view.Me.Today).MayTakeWork() {
+				candidates = append(candidates, roster.Holder{Person: person.ID})
+			}
+		}
+	}
+
+	candidates = slices.DeleteFunc(candidates, func(x roster.Holder) bool { return x == p.from })
+	return deskui.NewIDDropDown(i18n.T("handover.successor"), candidates, roster.Holder{}, func(x roster.Holder) input.MenuOption {
+		if x.Person == "" {
+			return deskui.UnitOption(room.Org, i18n.T("units.not_chosen"))(x.Unit)
+		}
+		return input.MenuOption{Label: room.People[x.Person].Name, Detail: room.People[x.Person].FullPosition()}
+	})
+}
+
+// groupKey returns the key of the heading under which a holding is listed.
+func groupKey(h roster.Holding) string {
+	switch {
+	case h.IsRestricted:
+		return "handover.group_restricted"
+	case h.Kind == roster.HoldsMeeting:
+		return "handover.group_meetings"
+	case h.Kind == roster.HoldsDocuments || h.Kind == roster.HoldsSignature:
+		return "handover.group_documents"
+	case h.Kind == roster.HoldsTaskGiven || h.Kind == roster.HoldsTaskTaken:
+		return "handover.group_tasks"
+	}
+
+	return "handover.group_offices"
+}
+
+var groupKeys = []string{
+	"handover.group_offices", "handover.group_meetings", "handover.group_documents", "handover.group_tasks", "handover.group_restricted",
+}
+
+func (p *page) buildHoldings() (out []fyne.CanvasObject) {
+	if len(p.all.Holdings) == 0 {
+		return []fyne.CanvasObject{widget.NewText(i18n.T("handover.nothing"), widget.StyleBody)}
+	}
+
+	for _, key := range groupKeys {
+		rows := widget.Column(4)
+		for _, h := range p.all.Holdings {
+			if groupKey(h) == key {
+				rows.Objects = append(rows.Objects, p.buildRow(h))
+			}
+		}
+
+		if len(rows.Objects) == 0 {
+			continue
+		}
+
+		out = append(out, section.Heading(i18n.T(key)))
+		if key == "handover.group_restricted" {
+			out = append(out, section.Note(i18n.T("handover.restricted_help")))
+		}
+		out = append(out, rows)
+	}
+
+	return append(out, widget.WithPadding(0, theme.Gap, section.Note(i18n.T("handover.stays"))))
+}
+
+// buildRow returns a row that a tap chooses or leaves out.
+func (p *page) buildRow(h roster.Holding) fyne.CanvasObject {
+	data := widget.CardData{Title: title(h), Subtitle: details(h), Compact: true}
+	if code := p.all.Refused[h.ID()]; code != "" {
+		data.Subtitle = i18n.Join("\n", data.Subtitle, refusalText(code))
+		data.IsWaiting = true
+	}
+	if h.Kind == roster.HoldsSignature {
+		data.Badge.Icon = icons.Info
+		return widget.NewCard(data, nil)
+	}
+
+	row := pane.NewComponent()
+	var show func()
+	show = func() {
+		at := slices.Index(p.chosen, h.ID())
+		data.Selected = at >= 0
+		data.Badge.Icon = icons.Square
+		if data.Selected {
+			data.Badge.Icon = icons.Check
+		}
+
+		row.RebuildIfChanged(data.Selected, func() fyne.CanvasObject {
+			return widget.NewCard(data, func() {
+				p.toggle(h.ID())
+				show()
+			})
+		})
+	}
+
+	show()
+	return row.Object()
+}
+
+func (p *page) toggle(id string) {
+	if at := slices.Index(p.chosen, id); at >= 0 {
+		p.chosen = slices.Delete(p.chosen, at, at+1)
+	} else {
+		p.chosen = append(p.chosen, id)
+	}
+}
+
+func title(h roster.Holding) string {
+	switch {
+	case h.Kind == roster.HoldsRole:
+		return i18n.T("roles.name." + h.Title)
+	case h.Item != "":
+		return i18n.T("handover.item", h.Item, h.Title)
+	}
+	return cmp.Or(h.Title, i18n.T("handover.task"))
+}
+
+func details(h roster.Holding) string {
+	kind := i18n.T("handover.kind." + string(h.Kind))
+	day := datefmt.Day(h.Day)
+	switch {
+	case h.Kind == roster.HoldsMembership:
+		kind = deskui.BodyRoleLabel(h.Role)
+	case h.Day != "" && (h.Kind == roster.HoldsTaskGiven || h.Kind == roster.HoldsTaskTaken):
+		day = i18n.T("task.due", day)
+	}
+
+	return i18n.JoinWithDots(kind, h.With, day)
+}
+
+func refusalText(code string) string {
+	if code == string(meeting.OwnSubmission) {
+		return i18n.T("handover.own_work")
+	}
+	return i18n.T("handover.other_successor")
+}
+
+func (p *page) save() error {
+	c := roster.HandOver{
+		From:     p.from,
+		To:       p.successor.Selected(),
+		Holdings: slices.Clone(p.chosen),
+		FirstDay: p.firstDay.Day(),
+		Leaves:   p.leaves.SelectedIndex() == 0,
+	}
+	if c.To == (roster.Holder{}) && (len(c.Holdings) > 0 || !c.Leaves) {
+		return &session.Error{Code: "needs_successor"}
+	}
+
+	var remaining protocol.Holdings
+	p.env.RoomAdmin.HandOver(c, &remaining, p.form.BeginRequest(func() {
+		if len(remaining.Refused) > 0 {
+			p.env.Shell.ShowError(i18n.T("handover.partly"))
+			openForm(p.env, p.host, p.from, remaining)
+		} else {
+			p.env.Shell.ShowSuccess(i18n.T("handover.done"))
+		}
+	}))
+
+	return nil
+}

@@ -1,0 +1,425 @@
+package officetest
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+)
+
+// countedMembers returns, sorted, whom the minutes of a meeting count as members.
+func (c *commune) countedMembers(id string) (out []meeting.PersonID) {
+	for _, a := range c.data(id).Meeting.Sittings[0].Attendees {
+		if a.Member {
+			out = append(out, a.Person)
+		}
+	}
+
+	slices.Sort(out)
+	return out
+}
+
+func TestMemberOutsideHisTermIsAGuest(t *testing.T) { // [U16]
+	for name, play := range map[string]func(c *commune){
+		"it ends after the invitation": func(c *commune) {
+			c.call("m", 3)
+			c.endMembership(police, c.today().AddDays(2))
+			c.wait(3)
+			c.hold("m", chair)
+		},
+		"the meeting moves past its end": func(c *commune) {
+			c.endMembership(police, c.today().AddDays(2))
+			c.call("m", 1)
+			c.do("m", secretary, meeting.Reschedule{Place: "Hội trường", Starts: c.Now().AddDate(0, 0, 3), Reason: "Hoãn"})
+			c.wait(3)
+			c.hold("m", chair)
+		},
+		"the meeting is held later than planned": func(c *commune) {
+			c.endMembership(police, c.today().AddDays(2))
+			c.call("m", 1)
+			c.wait(3)
+			c.hold("m", chair)
+		},
+		"the chair opens it later than planned": func(c *commune) {
+			c.endMembership(police, c.today().AddDays(2))
+			c.call("m", 1)
+			c.wait(3)
+			c.do("m", chair, meeting.OpenSitting{})
+			c.hold("m", chair)
+		},
+		"the secretary ticks him again": func(c *commune) {
+			c.call("m", 3)
+			c.endMembership(police, c.today())
+			c.refused(meeting.OutOfOffice, c.Execute("m", secretary, meeting.SetParticipant{
+				Participant: meeting.Participant{Person: police, Member: true},
+			}))
+			c.wait(3)
+			c.hold("m", chair)
+		},
+		"its end is entered after the meeting": func(c *commune) {
+			c.call("m", 3)
+			c.wait(3)
+			c.hold("m", chair)
+			c.endMembership(police, c.today().AddDays(-1))
+			c.refused(meeting.NeedsReview, c.paper("m", official.Minutes).submit())
+			c.do("m", secretary, meeting.ApplyTerms{})
+		},
+		"his account is removed": func(c *commune) {
+			c.call("m", 3)
+			c.change(roster.RemovePerson{Person: police})
+			c.wait(3)
+			c.hold("m", chair)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newCommune(t)
+			play(c)
+
+			c.must(c.paper("m", official.Minutes).submit())
+			text := c.text(c.data("m").Minutes())
+			_, guests, _ := strings.Cut(text, "Đại biểu mời")
+			if !strings.Contains(text, "4/4") || !strings.Contains(guests, "Phạm Văn Dũng") {
+				t.Errorf("he is not a guest of four members:\n%s", text)
+			}
+		})
+	}
+}
+
+func TestTermsFollowAMeetingBothWays(t *testing.T) { // [U16]
+	c := newCommune(t)
+	c.hire("new", "Đỗ Văn Mới", "Chủ tịch UBND xã")
+	c.call("whole", 1)
+	c.call("leaders", 9)
+	for _, who := range members[2:] {
+		c.do("leaders", secretary, meeting.RemoveParticipant{Person: who})
+	}
+
+	c.endMembership(chair, c.today().AddDays(4))
+	c.elect(org.Membership{Person: "new", Role: org.Chairman, Period: org.Period{From: c.today().AddDays(5)}})
+	move := func(days int) map[meeting.PersonID]meeting.Participant {
+		c.do("whole", secretary, meeting.Reschedule{Starts: c.Now().AddDate(0, 0, days), Reason: "Đổi lịch"})
+		return c.meeting("whole").People
+	}
+
+	if p := move(9); !p["new"].Chairman || !p["new"].HasRole(meeting.Chair) || !p[chair].IsGuest() {
+		t.Errorf("after the election: %+v, %+v", p["new"], p[chair])
+	}
+	if p := move(2); !p[chair].Chairman || !p[chair].HasRole(meeting.Chair) || p["new"].Member {
+		t.Errorf("before the election: %+v, %+v", p[chair], p["new"])
+	}
+	if _, isAdded := c.meeting("leaders").People[police]; isAdded {
+		t.Error("a meeting of the leaders has got the other members back")
+	}
+}
+
+func TestMeetingWrittenUpLaterHasTheMembersOfItsDay(t *testing.T) { // [U16]
+	c := newCommune(t)
+	c.call("m", 1)
+	c.wait(1)
+	started := c.Now()
+	c.endTerms(police, c.today())
+	c.wait(2)
+	c.change(roster.RemovePerson{Person: military})
+
+	c.do("m", secretary, meeting.RecordSitting{Closes: true, SittingRecorded: meeting.SittingRecorded{
+		Sitting: 1,
+		Started: started,
+		Ended:   started.Add(1e9),
+		Chairs:  []meeting.PersonID{chair},
+	}})
+	if got := c.countedMembers("m"); len(got) != len(members) {
+		t.Errorf("members: %v", got)
+	}
+}
+
+func TestPollDoesNotWaitForAMemberWhoHasLeft(t *testing.T) { // [U16]
+	c := newCommune(t)
+	c.sendPoll("p", chair)
+	c.endMembership(police, c.today())
+	c.wait(1)
+
+	answer := meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}}}
+	if c.Execute("p", police, answer) == nil {
+		t.Error("he has answered after his term")
+	}
+	for _, who := range []meeting.PersonID{chair, deputy, military, finance} {
+		c.do("p", who, answer)
+	}
+	c.do("p", secretary, meeting.CloseConsultation{})
+}
+
+func (c *commune) sendPoll(id string, leader meeting.PersonID) {
+	c.t.Helper()
+	c.do(id, secretary,
+		meeting.Create{Description: meeting.Description{Title: id, Purpose: meeting.ForOpinions, Body: official.CommitteeBody}},
+		meeting.PlanConsultation{Title: id, Questions: []string{"Đồng ý không?"}, Workdays: 20},
+		meeting.SubmitConsultation{})
+	c.do(id, leader, meeting.SendConsultation{Submission: 1})
+}
+
+func TestSecretaryIsAskedForANewSigner(t *testing.T) { // [U16]
+	c := newCommune(t)
+	c.call("m", 0)
+	c.hold("m", chair)
+	notice := c.paper("m", official.Notice)
+	c.must(notice.submit())
+	c.must(notice.approve(chair))
+
+	c.endTerms(headOfOffice, c.today())
+	if step := notice.listedStep(headOfOffice); step != official.StepSign {
+		t.Errorf("on his last day he has the step %q", step)
+	}
+
+	c.wait(1)
+	if notice.listedStep(secretary) != official.StepNewSigner || notice.status(secretary).Step != official.StepNewSigner {
+		t.Errorf("the secretary has the step %q", notice.listedStep(secretary))
+	}
+	if notice.listedStep(headOfOffice).NeedsAction() || notice.status(headOfOffice).Step.NeedsAction() {
+		t.Error("he is still asked to sign")
+	}
+
+	v := notice.latest()
+	signed := meeting.SignOfficial{
+		OfficialRef:  notice.Ref,
+		Version:      1,
+		PreviousHash: v.File.Hash,
+		File:         official.File{Hash: strings.Repeat("a", 64), Pages: 1, Bytes: v.File.Bytes + 1},
+		Signatures:   []official.Signature{{Role: official.ChairSigner}},
+	}
+	c.refused(meeting.OutOfOffice, c.Services().Registry.ExecuteTrusted(t.Context(), "m", headOfOffice, signed))
+	c.refused(meeting.SignerHasLeft, c.Services().Registry.ExecuteTrusted(t.Context(), "m", secretary, signed))
+	c.refused(meeting.SignerHasLeft, notice.number(""))
+
+	notice.chooseSigner(deputy, "Phó Chủ tịch")
+	c.must(notice.submit())
+	c.must(notice.approve(chair))
+	c.must(notice.number(""))
+	c.must(notice.issue())
+}
+
+func TestPaperSignedInTimeIsIssuedWithThatDate(t *testing.T) { // [U16]
+	c := newCommune(t)
+	c.call("m", 0)
+	c.hold("m", chair)
+	notice := c.paper("m", official.Notice)
+	c.must(notice.submit())
+	c.must(notice.approve(chair))
+
+	lastDay := c.today()
+	c.wait(2)
+	c.hire("new", "Đỗ Văn Mới", "Chuyên viên")
+	handover := fromTo(headOfOffice, "new")
+	handover.FirstDay = lastDay.AddDays(1)
+	c.handOver(handover, everything)
+
+	c.must(notice.number(lastDay))
+	c.must(notice.issue())
+}
+
+func TestSuccessorFinishesTheChairmansWork(t *testing.T) { // [U18]
+	c := newCommune(t)
+	c.hire("new", "Đỗ Văn Mới", "Chuyên viên")
+	c.call("past", 0)
+	c.hold("past", chair)
+	c.call("next", 5)
+	minutes := c.paper("past", official.Minutes)
+	c.must(minutes.submit())
+	before := c.text(c.data("past").Minutes()) + c.text(c.data("past").AttendanceList())
+
+	done := task.Ref{Task: "done"}
+	c.must(c.assign("done", chair, finance))
+	c.must(c.ExecuteTask(finance, task.Submit{Ref: done, Message: task.Message{Step: "result"}}))
+	c.endTerms(chair, c.today())
+	c.wait(1)
+
+	c.refused(meeting.OutOfOffice, c.ExecuteTask(chair, task.Confirm{Ref: done, Result: "result"}))
+	c.refused(meeting.OutOfOffice, minutes.approve(chair))
+	c.refused(meeting.OutOfOffice, c.assign("more", deputy, chair))
+	if got := c.awaitedHandovers(); len(got) != 1 || got[0].Person != chair {
+		t.Fatalf("the administrator is told of %v", got)
+	}
+
+	c.elect(org.Membership{Person: "new", Role: org.Chairman, Period: org.Period{From: c.today()}})
+	c.handOver(fromTo(chair, "new"), everything)
+	c.must(c.ExecuteTask("new", task.Confirm{Ref: done, Result: "result"}))
+
+	if after := c.text(c.data("past").Minutes()) + c.text(c.data("past").AttendanceList()); after != before {
+		t.Errorf("the handover has changed\n%s\ninto\n%s", before, after)
+	}
+	if p := c.meeting("next").People; !p["new"].Chairman || p[chair].Person != "" {
+		t.Errorf("the next meeting has %+v and %+v", p["new"], p[chair])
+	}
+	if c.roster().StandingOn(chair, c.today()).MaySignIn() || len(c.awaitedHandovers()) > 0 {
+		t.Error("he can still sign in, or something waits for him")
+	}
+
+	c.refused(meeting.SignerHasLeft, minutes.approve("new"))
+	minutes.chooseSigner("new", "Chủ tịch")
+	c.must(minutes.submit())
+	c.must(minutes.approve("new"))
+}
+
+func TestHandoverKeepsItsLimits(t *testing.T) { // [U18]
+	c := newCommune(t)
+	c.call("m", 5)
+	c.do("m", secretary, meeting.AddItem{
+		ID:         "staff",
+		Type:       meeting.ItemDiscuss,
+		Details:    meeting.ItemDetails{Title: "Kỷ luật ông A", Reporter: chair},
+		Restricted: true,
+		Audience:   []meeting.PersonID{secretary, chair},
+	})
+	c.must(c.assign("own", chair, deputy))
+
+	send := func(by meeting.PersonID, cmd roster.HandOver) error {
+		_, err := c.Services().Registry.Handovers().HandOver(t.Context(), roster.Actor{Person: by}, cmd)
+		return err
+	}
+	c.refused("handover_to_self", send(secretary, fromTo(chair, secretary)))
+	c.refused(meeting.NotAllowed, send(deputy, fromTo(chair, police)))
+	c.refused("last_secretary", send(secretary, fromTo(secretary, deputy)))
+
+	refused := c.handOver(fromTo(chair, deputy), func(h roster.Holding) bool { return !h.IsRestricted })
+	if len(refused) != 1 || refused["task_given/own"] != string(meeting.OwnSubmission) {
+		t.Errorf("refused: %v, want only the review of the successor's own work", refused)
+	}
+	if c.meeting("m").MaySeeItem(deputy, "staff") {
+		t.Error("a restricted item has passed without a confirmation")
+	}
+
+	left := c.holdings(roster.Holder{Person: chair})
+	if len(left) != 2 || !left[0].IsRestricted || strings.Contains(left[0].Title, "Kỷ luật") || strings.Contains(left[1].Title, "Việc") {
+		t.Fatalf("what remains, without the words that the administrator may not read: %+v", left)
+	}
+
+	c.handOver(fromTo(chair, police), everything)
+	s := c.meeting("m")
+	if s.ItemDetails("staff").Reporter != police || !s.MaySeeItem(police, "staff") || s.MaySeeMeeting(chair) || !s.People[deputy].Chairman {
+		t.Errorf("after the second handover: %+v, %+v", s.Items["staff"], s.People)
+	}
+}
+
+func TestDissolvedUnitHandsOver(t *testing.T) { // [U18]
+	c := newCommune(t)
+	old, _ := c.roster().Org.FindUnit("Phòng Kinh tế")
+	c.change(roster.ChangeOrg{Change: org.Change{Units: []org.Unit{{ID: "merged", Name: "Phòng Kinh tế, Hạ tầng và Đô thị"}}}})
+	c.call("past", 0)
+	c.hold("past", chair)
+	c.call("next", 5)
+	c.do("next", secretary, meeting.InviteUnit{Unit: old.ID})
+	c.must(c.assign("t", chair, finance))
+	before := c.text(c.data("past").Minutes())
+
+	c.wait(1)
+	c.handOver(roster.HandOver{From: roster.Holder{Unit: old.ID}, To: roster.Holder{Unit: "merged"}, Leaves: true}, everything)
+
+	next := c.meeting("next")
+	found, _ := c.roster().Org.FindUnit("Phòng Kinh tế")
+	switch _, isInvited := next.InvitedUnits["merged"]; {
+	case !isInvited || len(next.InvitedUnits) != 1 || next.ItemDetails("plan").UnitID != "merged":
+		t.Errorf("the next meeting has %v and %+v", next.InvitedUnits, next.ItemDetails("plan"))
+	case c.openTasks()[0].Assignee.UnitID != "merged" || !c.roster().Org.BelongsTo(finance, "merged", c.today()):
+		t.Errorf("the task or its assignee has not moved: %+v", c.openTasks()[0].Assignee)
+	case found.ID != "merged" || len(c.holdings(roster.Holder{Unit: old.ID})) > 0:
+		t.Errorf("the old name finds %q", found.ID)
+	case c.text(c.data("past").Minutes()) != before:
+		t.Error("the past minutes have changed")
+	}
+}
+
+func TestSeatsFollowTheHall(t *testing.T) { // [U7]
+	c := newCommune(t)
+	c.call("m", 5)
+	for _, move := range []struct {
+		place string
+		seats int
+	}{{"Hội trường large", 60}, {"Hội trường small", 12}, {"Nhà văn hóa thôn Đông", 0}, {"Hội trường large", 60}} {
+		c.do("m", secretary, meeting.Reschedule{Place: move.place, Starts: c.meeting("m").Starts, Reason: "Đổi địa điểm"})
+		if got := c.meeting("m").Seating; got.Seats != move.seats || (move.seats > 0 && got.SeatOf(chair) != 1) {
+			t.Errorf("%s: %+v", move.place, got)
+		}
+	}
+}
+
+func TestNewNameLeavesThePastAlone(t *testing.T) { // [U17]
+	c := newCommune(t)
+	c.call("past", 0)
+	c.hold("past", chair)
+	c.call("next", 5)
+	minutes := c.paper("past", official.Minutes)
+	c.must(minutes.submit())
+	c.must(minutes.approve(chair))
+	c.must(minutes.number(""))
+	before := c.text(c.data("past").Minutes()) + c.text(c.data("past").ConclusionNotice())
+
+	c.wait(2)
+	finances, _ := c.roster().Org.FindUnit("Phòng Kinh tế")
+	c.renameOffice("phường Tân Minh", org.Renaming{From: c.today().AddDays(-1)})
+	c.renameUnit(finances.ID, "Phòng Đô thị", org.Renaming{})
+	c.renamePerson(police, "Phạm Anh Dũng", org.Renaming{})
+
+	c.must(minutes.issue())
+	if after := c.text(c.data("past").Minutes()) + c.text(c.data("past").ConclusionNotice()); after != before {
+		t.Errorf("the past has changed from\n%s\nto\n%s", before, after)
+	}
+	if got := c.register()[0].IssuerName; got != "UBND xã Tân Minh" {
+		t.Errorf("the register gives the number to %s", got)
+	}
+
+	invitation := c.text(c.data("next").Invitation())
+	if !strings.Contains(invitation, "PHƯỜNG TÂN MINH") || !strings.Contains(invitation, "Phòng Đô thị") {
+		t.Errorf("the next meeting has the old names:\n%s", invitation)
+	}
+	if name := c.meeting("next").People[police].Name; name != "Phạm Anh Dũng" || c.roster().People[finance].Unit != "Phòng Đô thị" {
+		t.Errorf("the lists have %s and %s", name, c.roster().People[finance].Unit)
+	}
+
+	c.call("late", -2)
+	if name := c.meeting("late").People[police].Name; name != "Phạm Văn Dũng" {
+		t.Errorf("a meeting that is written up now has %s", name)
+	}
+}
+
+func TestCorrectedNameReachesWhatIsNotApproved(t *testing.T) { // [U17]
+	c := newCommune(t)
+	c.call("m", 0)
+	c.hold("m", chair)
+	c.must(c.assign("t", chair, finance))
+	minutes := c.paper("m", official.Minutes)
+	notice := c.paper("m", official.Notice)
+	c.must(notice.submit())
+	c.must(notice.approve(chair))
+	c.must(minutes.submit())
+
+	c.wait(1)
+	wrong := []string{c.roster().People[chair].Name, "Ngô Thị Hạnh", "Kinh tế", "TÂN MINH"}
+	finances, _ := c.roster().Org.FindUnit("Phòng Kinh tế")
+	correction := org.Renaming{IsCorrection: true}
+	c.renamePerson(chair, "Lò Văn Sai", correction)
+	c.renamePerson(chair, "Lò Văn Đúng", correction)
+	c.renamePerson(finance, "Ngô Thị Hành", correction)
+	c.renameUnit(finances.ID, "Phòng Tài chính", correction)
+	c.renameOffice("xã Tân Ninh", correction)
+
+	text := c.text(c.data("m").Minutes()) + c.text(c.data("m").AttendanceList()) + c.openTasks()[0].Assignee.Name
+	for _, name := range append(wrong, "Lò Văn Sai") {
+		if strings.Contains(text, name) {
+			t.Errorf("%s is still in\n%s", name, text)
+		}
+	}
+	if !minutes.status(chair).Outdated {
+		t.Error("the submitted minutes with the wrong names can be approved")
+	}
+
+	c.must(notice.number(""))
+	c.must(notice.issue())
+	if got := c.register()[0].IssuerName; got != "UBND xã Tân Minh" {
+		t.Errorf("the register differs from the approved notice: %s", got)
+	}
+}

@@ -1,0 +1,360 @@
+package meeting
+
+import (
+	"maps"
+	"slices"
+
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
+)
+
+// This file implements rule [U16] of the specification: nobody acts or counts outside their term.
+
+// LapsedRights are what a participant was before the end of a term made them a guest. They get it back if the meeting moves into their
+// term again, and a handover passes it on.
+type LapsedRights struct {
+	// IsSet is false for a participant who has lost nothing.
+	IsSet    bool `json:"is_set,omitempty"`
+	Member   bool `json:"member,omitempty"`
+	Chairman bool `json:"chairman,omitempty"`
+	Chair    bool `json:"chair,omitempty"`
+}
+
+// ApplyTerms corrects who counts as a member in the sittings that have been held, after terms were entered late. A secretary may send
+// it until the minutes are approved. It leaves alone whoever an announced vote has counted.
+type ApplyTerms struct{}
+
+// MembershipCorrected records in the meeting stream that a person was, or was not, a member in some sittings. It also sets the
+// participant.
+type MembershipCorrected struct {
+	Participant Participant `json:"participant"`
+	Sittings    []int       `json:"sittings"` // 1-based
+}
+
+// Kind implements Command or Body.
+func (ApplyTerms) Kind() string          { return "terms.apply" }
+func (MembershipCorrected) Kind() string { return "membership.corrected" }
+
+var (
+	_ = declare(command[ApplyTerms]{decide: (*decision).applyTerms, by: (*decision).requireSecretary, evenIf: closedUntilApproved})
+	_ = declareEvent(StreamMeeting, func(s State, b MembershipCorrected, _ Event) State { return s.withParticipant(b.Participant) })
+)
+
+// today returns the day on which the actor acts. It is empty while the clock is in doubt, so that no term ends by it.
+func (d *decision) today() org.Date {
+	if d.actor.IsClockInDoubt {
+		return ""
+	}
+	return org.DateOf(d.now)
+}
+
+func (d *decision) hasLeft(who PersonID) bool {
+	return d.actor.Roster.StandingOn(who, d.today()).HasLeft
+}
+
+// requireInOffice refuses a sender who has left the office, unless they take part as a guest.
+func (d *decision) requireInOffice() error {
+	if who := d.actor.Person; d.hasLeft(who) && !d.state.People[who].IsGuest() {
+		return newRefusal(OutOfOffice, "person")
+	}
+	return nil
+}
+
+// IsOutOfTerm reports whether a person has left the office by a day, or takes part as a member of a body to which they do not belong then.
+func (s State) IsOutOfTerm(who PersonID, room roster.State, day org.Date) bool {
+	standing := room.StandingOn(who, day)
+	return standing.HasLeft || (s.People[who].Member && standing.IsOutOfTerm(s.Body))
+}
+
+func (d *decision) isOutOfTerm(who PersonID) bool {
+	return d.state.IsOutOfTerm(who, d.actor.Roster, d.today())
+}
+
+// checkWithinTerm refuses an act outside a person's term. An act that a secretary enters has the day that she states.
+func (d *decision) checkWithinTerm(who PersonID) error {
+	day := d.today()
+	if who != d.actor.Person && !d.source.At.IsZero() {
+		day = org.DateOf(d.source.At)
+	}
+
+	if d.state.IsOutOfTerm(who, d.actor.Roster, day) {
+		return newRefusal(OutOfOffice, "person")
+	}
+	return nil
+}
+
+// dayOfTerms returns the day whose terms decide who is a member: that of the latest sitting, or else the planned one.
+func (d *decision) dayOfTerms() org.Date {
+	if n := len(d.state.Sittings); n > 0 {
+		return org.DateOf(d.state.Sittings[n-1].Started)
+	}
+	return d.state.Day(d.now)
+}
+
+// withoutLapse returns the participant with the rights that they had before a term ended.
+func (p Participant) withoutLapse() Participant {
+	if !p.Lapsed.IsSet {
+		return p
+	}
+
+	p.Member = p.Lapsed.Member
+	p.Chairman = p.Lapsed.Chairman
+	p.WholeMeetingGuest = false
+	if p.Lapsed.Chair {
+		p = p.WithRole(Chair)
+	}
+
+	p.Lapsed = LapsedRights{}
+	return p
+}
+
+// withoutRole returns the participant without a role.
+func (p Participant) withoutRole(role Role) Participant {
+	p.Roles = append([]Role(nil), without(p.Roles, role)...)
+	return p
+}
+
+// withinTerm returns the participant with the rights that their terms leave them on a day. A secretary keeps that role until it is
+// handed over, because a meeting always has one.
+func (s State) withinTerm(p Participant, room roster.State, day org.Date) Participant {
+	p = p.withoutLapse()
+	standing := room.StandingOn(p.Person, day)
+	if p.IsGuest() || p.HasRole(Projector) || !(standing.HasLeft || (p.Member && standing.IsOutOfTerm(s.Body))) {
+		return p
+	}
+
+	p.Lapsed = LapsedRights{IsSet: true, Member: p.Member, Chairman: p.Chairman, Chair: p.HasRole(Chair)}
+	p.Member = false
+	p.Chairman = false
+	p = p.withoutRole(Chair)
+	p.WholeMeetingGuest = len(p.Roles) == 0
+	return p
+}
+
+// newMembers returns the members of the body on a day who are not members of the meeting, although it has everybody who was a member
+// before their term began. A meeting of only some members gets no others.
+func (s State) newMembers(room roster.State, day org.Date) (out []org.Membership) {
+	isInvited := func(m org.Membership) bool {
+		p, _ := s.Person(m.Person)
+		return p.withoutLapse().Member || room.StandingOn(m.Person, day).IsOutOfTerm(s.Body)
+	}
+
+	current := room.MembersOn(s.Body, day)
+	for _, m := range current {
+		if s.People[m.Person].withoutLapse().Member || m.From == "" || room.People[m.Person].ID == "" {
+			continue
+		}
+
+		earlier := slices.DeleteFunc(room.Org.MembersOn(s.Body, m.From.AddDays(-1)), func(x org.Membership) bool {
+			isNew := func(y org.Membership) bool { return y.Person == x.Person }
+			return x.Person == m.Person || slices.ContainsFunc(out, isNew)
+		})
+		hasMember := slices.ContainsFunc(earlier, func(x org.Membership) bool {
+			p, _ := s.Person(x.Person)
+			return p.withoutLapse().Member
+		})
+		if org.HasMemberList(earlier) && hasMember && !slices.ContainsFunc(earlier, func(x org.Membership) bool { return !isInvited(x) }) {
+			out = append(out, m)
+		}
+	}
+
+	return out
+}
+
+// withOfficeInBody gives a member the office that they hold in the body, if the Chairman has changed.
+func (s State) withOfficeInBody(p Participant, room roster.State, day org.Date) Participant {
+	m, isMember := room.StandingOn(p.Person, day).Membership(s.Body)
+	hasOtherTerm := slices.ContainsFunc(room.Org.Bodies[s.Body].Members, func(x org.Membership) bool {
+		return x.Role == org.Chairman && !x.Contains(day)
+	})
+	if !isMember || !p.Member || !hasOtherTerm || p.Chairman == (m.Role == org.Chairman) {
+		return p
+	}
+
+	return p.withoutRole(Chair).WithMembership(m)
+}
+
+// followTerms makes the participants of a meeting what they are on the day of its next sitting.
+func (d *decision) followTerms(day org.Date) error {
+	s := d.state
+	room := d.actor.Roster
+	if s.Purpose != ForMeeting {
+		return nil
+	}
+
+	people := maps.Clone(s.People)
+	for who, p := range people {
+		people[who] = s.withOfficeInBody(s.withinTerm(p, room, day), room, day)
+	}
+	for _, m := range s.newMembers(room, day) {
+		p, takesPart := people[m.Person]
+		if !takesPart {
+			p, _ = d.actor.participantOn(m.Person, day)
+		}
+		people[m.Person] = p.withoutLapse().WithMembership(m)
+	}
+
+	for _, who := range slices.Sorted(maps.Keys(people)) {
+		if !people[who].equal(s.People[who]) {
+			d.emit("", ParticipantSet{people[who]})
+		}
+	}
+
+	if len(s.Sittings) == 0 {
+		d.followUnitAttendees(day)
+	}
+	return nil
+}
+
+// followUnitAttendees takes from a unit's answer the people who do not belong to it on the day, so that the unit is asked again.
+func (d *decision) followUnitAttendees(day org.Date) {
+	for _, id := range slices.Sorted(maps.Keys(d.state.InvitedUnits)) {
+		u := d.state.InvitedUnits[id]
+		hasGone := func(who PersonID) bool {
+			return d.actor.Roster.StandingOn(who, day).HasLeft || !d.actor.Roster.Org.BelongsTo(who, id, day)
+		}
+		if !slices.ContainsFunc(u.Attendees, hasGone) {
+			continue
+		}
+
+		next := u
+		next.Attendees = sortedPeople(slices.DeleteFunc(slices.Clone(u.Attendees), hasGone))
+		next.Added = sortedPeople(slices.DeleteFunc(slices.Clone(u.Added), hasGone))
+		d.emit("", UnitInvited{id, next})
+		_ = d.removeReplacedAttendees(id, u.Added, next.Attendees) // the only reader of an item stays a guest
+	}
+}
+
+// reviewTerms lists who counts as a member in the latest sitting without being one on its day, and the new members who are missing.
+func (s State) reviewTerms(room roster.State) (out []Problem) {
+	last := len(s.Sittings)
+	day := org.DateOf(s.Sittings[last-1].Started)
+
+	for _, who := range slices.Sorted(maps.Keys(s.People)) {
+		// A removal has no day of its own in release 0.1.0, and an account is often removed on the day after its last meeting.
+		isRemoved := room.RemovedPersonIDs[who]
+		if !s.People[who].Member || isRemoved || !s.IsOutOfTerm(who, room, day) {
+			continue
+		}
+
+		kind := NotMember
+		if s.hasVote(func(v Voting) bool {
+			return v.State == Announced && slices.Contains(v.Roll.Members, who) && s.IsOutOfTerm(who, room, org.DateOf(v.Opened))
+		}) {
+			kind = NotMemberInVote
+		}
+		out = append(out, Problem{Kind: kind, Sitting: last, Person: who})
+	}
+
+	if !s.hasVote(func(v Voting) bool { return v.State == Announced && s.SittingOfVote(v) == last }) {
+		for _, m := range s.newMembers(room, day) {
+			out = append(out, Problem{Kind: MemberNotListed, Sitting: last, Person: m.Person})
+		}
+	}
+
+	return out
+}
+
+func (d *decision) applyTerms(ApplyTerms) error {
+	s := d.state
+	room := d.actor.Roster
+	if len(s.Sittings) == 0 {
+		return d.followTerms(d.dayOfTerms())
+	}
+
+	for _, problem := range s.reviewTerms(room) {
+		standingIn := func(sitting int) roster.Standing {
+			return room.StandingOn(problem.Person, org.DateOf(s.Sittings[sitting-1].Started))
+		}
+		p, takesPart := s.People[problem.Person]
+		if !takesPart {
+			p, _ = d.actor.participantOn(problem.Person, d.dayOfTerms())
+		}
+
+		switch problem.Kind {
+		case NotMember: // the roles stay, because they say what the person did
+			p.Member = false
+			p.Chairman = false
+			p.WholeMeetingGuest = len(p.Roles) == 0
+		case MemberNotListed:
+			m, _ := standingIn(problem.Sitting).Membership(s.Body)
+			p = p.withoutLapse().WithMembership(m)
+		default:
+			continue
+		}
+
+		corrected := MembershipCorrected{Participant: p}
+		for sitting := 1; sitting <= len(s.Sittings); sitting++ {
+			if standingIn(sitting).IsOutOfTerm(s.Body) != p.Member {
+				corrected.Sittings = append(corrected.Sittings, sitting)
+			}
+		}
+		d.emit("", corrected)
+	}
+
+	return nil
+}
+
+// DepartedSigner returns a signer who does not hold their office on the day that a version bears or, while it has none, today. ok is false
+// if there is none, and for a version that is neither submitted nor approved. body is that of the meeting.
+func DepartedSigner(v official.Version, body org.BodyID, room roster.State, today org.Date) (signer official.Signer, ok bool) {
+	day := today
+	if v.Number.Serial > 0 {
+		day = org.Date(v.Number.Date)
+	}
+
+	switch {
+	case v.State != official.Submitted && v.State != official.Approved, v.IsImported:
+		return official.Signer{}, false
+	case v.Scan.Hash != "" && v.Number.Serial == 0: // the paper is signed, and has no date to check
+		return official.Signer{}, false
+	case room.StandingOn(v.Signers.Secretary.Person, day).HasLeft:
+		return v.Signers.Secretary, true
+	case v.Issuing.Signer == "": // whoever presided signs as the chair, and not in an office of the body
+		return v.Signers.Chair, room.StandingOn(v.Signers.Chair.Person, day).HasLeft
+	}
+
+	return v.Signers.Chair, room.StandingOn(v.Issuing.Signer, day).HasLostCapacity(body, v.Issuing.Capacity)
+}
+
+// checkSigners refuses a step that would make v the version of a signer who has left.
+func (o officialDecision) checkSigners(v official.Version) error {
+	if _, hasLeft := DepartedSigner(v, o.state.Body, o.actor.Roster, o.today()); hasLeft {
+		return newRefusal(SignerHasLeft, "signer")
+	}
+	return nil
+}
+
+// checkSignersAtApproval checks the day of the paper, if the version was approved on one: it may have been signed then too.
+func (o officialDecision) checkSignersAtApproval(onPaperBy PersonID) error {
+	v := o.version
+	if onPaperBy != "" && !o.source.At.IsZero() {
+		v.Number = official.Number{Serial: 1, Date: string(org.DateOf(o.source.At))}
+	}
+	return o.checkSigners(v)
+}
+
+// checkDigitalSigners refuses a signature that is added after its signer's last day, whatever date the version bears.
+func (o officialDecision) checkDigitalSigners(signatures []official.Signature) error {
+	v := o.version
+	if slices.ContainsFunc(signatures, func(s official.Signature) bool { return s.Role != official.Seal }) {
+		v.Number = official.Number{}
+	}
+	return o.checkSigners(v)
+}
+
+// StepOnDay returns a person's step with a version, given who is in office today. Only a secretary has something to do if a signer has
+// left, and whoever has left has nothing to do.
+func StepOnDay(step official.Step, isSecretary, hasLeft, hasDepartedSigner bool) official.Step {
+	switch {
+	case hasLeft && step.NeedsAction():
+		return official.StepWait
+	case hasDepartedSigner && isSecretary && !hasLeft:
+		return official.StepNewSigner
+	case hasDepartedSigner && (step == official.StepApprove || step == official.StepSign):
+		return official.StepWait
+	}
+
+	return step
+}
