@@ -55,6 +55,7 @@ type Doc struct {
 	places          map[string]Place
 	err             error
 	signatureMoved  bool // see SignatureMoved
+	earlierPages    int  // see NewFirstPage
 }
 
 const (
@@ -131,10 +132,17 @@ func (d *Doc) NewPage() {
 	d.startPage()
 }
 
+// NewFirstPage is like NewPage, and starts the page numbers again, as for an annex. A first page shows no number.
+func (d *Doc) NewFirstPage() {
+	d.drawDeferredContent()
+	d.earlierPages = d.pdf.PageNo()
+	d.startPage()
+}
+
 func (d *Doc) startPage() {
 	d.pdf.AddPageFormat("P", fpdf.SizeType{Wd: A4.Width, Ht: A4.Height})
 	d.y = d.opt.Margins[0]
-	if n := d.pdf.PageNo(); n > 1 && !d.opt.Unnumbered {
+	if n := d.pdf.PageNo() - d.earlierPages; n > 1 && !d.opt.Unnumbered {
 		const numberSize, numberTop = 13, 10
 		left, _, right, _ := d.pdf.GetMargins() // of the page, also if a column continues on it
 		width, _ := d.PageSize()

@@ -26,6 +26,25 @@ type Document struct {
 	// is empty, the list of recipients is printed in its place. Otherwise the recipients are printed below both blocks.
 	Left, Right Signature
 	Recipients  []string // without the leading dash
+	// Annexes follow the signatures. They have no passages, so they cannot be edited, and no template prints them.
+	Annexes []Annex
+}
+
+// Annex is an annex (phụ lục). It begins on a new page, and its pages are numbered by themselves (Decree 30/2020, annex I).
+type Annex struct {
+	// Label is such as "Phụ lục II", Title is in upper case, and Reference names the document to which the annex belongs.
+	Label, Title, Reference string
+	Body                    []Block
+}
+
+// blocks returns the heading and the body.
+func (a Annex) blocks() []Block {
+	out := []Block{
+		Text{Runs: []Run{{Text: a.Label, Bold: true}}, Center: true},
+		Text{Runs: []Run{{Text: a.Title, Bold: true}}, Center: true},
+		Text{Runs: []Run{{Text: a.Reference, Italic: true}}, Center: true},
+	}
+	return append(out, a.Body...)
 }
 
 // Head is the heading of a document: issuer, number, place and date.

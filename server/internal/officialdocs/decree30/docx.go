@@ -152,19 +152,33 @@ func (p Document) documentXML() string {
 	}
 
 	p.writeSignatures(&b)
-	fmt.Fprintf(
-		&b,
-		`<w:sectPr><w:headerReference w:type="default" r:id="rId3"/><w:headerReference w:type="first" r:id="rId4"/><w:pgSz w:w="11906" w:h="16838"/>`+
-			`<w:pgMar w:top="%d" w:right="%d" w:bottom="%d" w:left="%d" w:header="%d" w:footer="%d" w:gutter="0"/><w:titlePg/></w:sectPr></w:body></w:document>`,
+	section := sectionXML("")
+	for _, annex := range p.Annexes {
+		b.WriteString(`<w:p><w:pPr><w:spacing w:line="20" w:lineRule="exact"/>` + section + `</w:pPr></w:p>`)
+		section = sectionXML(`<w:pgNumType w:start="1"/>`)
+		for _, block := range annex.blocks() {
+			p.writeBlock(&b, block, false)
+		}
+	}
+
+	return b.String() + section + `</w:body></w:document>`
+}
+
+// sectionXML returns the properties of the section that ends at this place. numbering is its w:pgNumType element, or "".
+func sectionXML(numbering string) string {
+	return fmt.Sprintf(
+		`<w:sectPr><w:headerReference w:type="default" r:id="rId3"/><w:headerReference w:type="first" r:id="rId4"/>`+
+			`<w:pgSz w:w="11906" w:h="16838"/>`+
+			`<w:pgMar w:top="%d" w:right="%d" w:bottom="%d" w:left="%d" w:header="%d" w:footer="%d" w:gutter="0"/>`+
+			`%s<w:titlePg/></w:sectPr>`,
 		millimetresToTwips(marginTop),
 		millimetresToTwips(marginRight),
 		millimetresToTwips(marginBottom),
 		millimetresToTwips(marginLeft),
 		millimetresToTwips(10),
 		millimetresToTwips(10),
+		numbering,
 	)
-
-	return b.String()
 }
 
 // Spacing in twentieths of a point, and line height in 240ths of a line. The values match the PDF.

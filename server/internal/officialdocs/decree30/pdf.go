@@ -85,6 +85,13 @@ func (p Document) draw(options typeset.Options, leaveBlanks bool) *typeset.Doc {
 	}
 
 	p.drawSignatures(d)
+	for _, annex := range p.Annexes {
+		d.NewFirstPage()
+		for _, b := range annex.blocks() {
+			drawBlock(d, b)
+		}
+	}
+
 	return d
 }
 
