@@ -68,6 +68,7 @@ func TestMonth(t *testing.T) {
 			m.issue(pollID, official.OpinionSummary, chair)
 			m.checkStatistics()
 			m.checkPeopleWithoutAccount()
+			m.reportOnMonth()
 		})
 	}
 }
@@ -464,11 +465,7 @@ func (m *month) textOf(pdf []byte) string {
 
 	var words []string
 	for i, page := range strings.Split(string(out), "\f") {
-		for line := range strings.Lines(page) {
-			if strings.TrimSpace(line) != fmt.Sprint(i+1) {
-				words = append(words, strings.Fields(line)...)
-			}
-		}
+		words = append(words, strings.Fields(strings.TrimPrefix(page, fmt.Sprintln(i+1)))...)
 	}
 	return strings.Join(words, " ")
 }

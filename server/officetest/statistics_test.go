@@ -69,10 +69,9 @@ func reportOnQuarter(o *office) (check func()) {
 		text := decree30test.DOCXText(o.t, docx)
 		for _, want := range []string{
 			"XÃ TÂN MINH",
-			"có mặt 14/15 lượt",
-			"3 lượt phát biểu của 1 người",
-			"3 cuộc biểu quyết công khai",
-			"Phạm Văn Dũng\nTrưởng Công an xã\n0\n3\n0\n0\n",
+			"quý I năm 2027 của ",
+			"dự họp 14/15 lượt",
+			"03 vấn đề được biểu quyết công khai",
 		} {
 			if !strings.Contains(text, want) {
 				o.t.Errorf("the report lacks %q:\n%s", want, text)

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
 // Endpoints for the statistics of a period. See [H41] and [H42].
@@ -11,6 +12,12 @@ const (
 	GetStatistics    Endpoint[None, Statistics] = "GET /v1/statistics{?from,until,body,unit}"
 	ExportStatistics Endpoint[None, File]       = "GET /v1/statistics/report{?from,until,body,unit,format}"
 )
+
+// StatisticsSubject is the subject of the office's report, without its period.
+const StatisticsSubject = "Kết quả tổ chức họp, lấy ý kiến và thực hiện nhiệm vụ"
+
+// GetsOfficeStatistics reports whether a person gets the figures of the whole office, and may make its report ([H90]).
+func GetsOfficeStatistics(p roster.Person) bool { return p.IsSecretary() || p.Has(roster.Leader) }
 
 // MaxStatisticsYears limits the length of a statistics period.
 const MaxStatisticsYears = 10
@@ -44,8 +51,11 @@ type Statistics struct {
 	At time.Time `json:"at"`
 	// WholeOffice is true if the figures cover all meetings, and not only those that the requester chaired or prepared.
 	WholeOffice bool `json:"whole_office,omitempty"`
-	// Cancelled and Unfinished count the meetings that were called off, and those that were opened but not closed.
-	// The other figures leave them out.
+	// BodyName and UnitName name what the query selects, or are empty.
+	BodyName string `json:"body_name,omitempty"`
+	UnitName string `json:"unit_name,omitempty"`
+	// Cancelled counts the meetings that were called off. Unfinished counts those that were opened but not closed, and
+	// those whose day has passed without any record. The other figures leave them out.
 	Cancelled       int `json:"cancelled,omitempty"`
 	Unfinished      int `json:"unfinished,omitempty"`
 	RestrictedItems int `json:"restricted_items,omitempty"`
@@ -58,6 +68,8 @@ type Statistics struct {
 	// Months has an entry for each month of the period up to At, and Meetings one for each meeting, oldest first.
 	Months   []MonthFigures      `json:"months,omitempty"`
 	Meetings []MeetingStatistics `json:"meetings,omitempty"`
+	// Bodies has an entry for each body that met, by name, and a last one for the meetings without a body.
+	Bodies []BodyFigures `json:"bodies,omitempty"`
 	// Polls has an entry for each request for written opinions that is not restricted, oldest first.
 	Polls []PollStatistics `json:"polls,omitempty"`
 	// People are in order of precedence, and Units are sorted by name.
@@ -95,7 +107,9 @@ type MeetingFigures struct {
 	Unrecorded int `json:"unrecorded,omitempty"`
 	Expected   int `json:"expected,omitempty"`
 	Attended   int `json:"attended,omitempty"`
-	Pages      int `json:"pages,omitempty"`
+	// Excused counts the absences that have a reason.
+	Excused int `json:"excused,omitempty"`
+	Pages   int `json:"pages,omitempty"`
 	// PagesNotPrinted is an estimate: each document's pages times the attendees who could read it. It leaves out the
 	// meetings whose Attendance is not known.
 	PagesNotPrinted int `json:"pages_not_printed,omitempty"`
@@ -109,6 +123,16 @@ func (f MeetingFigures) Attendance() Share {
 	return Share{f.Attended, f.Expected}
 }
 
+// HasMembers reports whether any member was due to attend. A working meeting often has only other participants.
+func (f MeetingFigures) HasMembers() bool { return f.Expected+f.Unrecorded > 0 }
+
+// BodyFigures are the figures of the meetings of one standing body. Name is empty for the meetings without a body.
+type BodyFigures struct {
+	Name      string `json:"name,omitempty"`
+	IsCouncil bool   `json:"is_council,omitempty"`
+	MeetingFigures
+}
+
 // MonthFigures are the figures of the meetings that ended in one month.
 type MonthFigures struct {
 	Month string `json:"month"` // 2006-01
@@ -117,9 +141,12 @@ type MonthFigures struct {
 
 // MeetingStatistics names a meeting and gives its figures. ID and Title are empty if all its items are restricted.
 type MeetingStatistics struct {
-	ID    string    `json:"id,omitempty"`
-	Title string    `json:"title,omitempty"`
-	Ended time.Time `json:"ended"`
+	ID      string    `json:"id,omitempty"`
+	Title   string    `json:"title,omitempty"`
+	Started time.Time `json:"started,omitzero"`
+	Ended   time.Time `json:"ended"`
+	// Headcount counts everybody who attended, also those who are not named. It is 0 if the roll was not called.
+	Headcount int `json:"headcount,omitempty"`
 	MeetingFigures
 }
 
@@ -130,6 +157,8 @@ type PollStatistics struct {
 	Ended time.Time `json:"ended"`
 	Replies
 	Questions VoteCounts `json:"questions,omitzero"`
+	// Answers adds up the members' answers to the questions for or against a proposal.
+	Answers BallotCounts `json:"answers,omitzero"`
 }
 
 // Replies counts the forms for written opinions that were sent, and those that were answered in time.
@@ -153,7 +182,7 @@ type VoteCounts struct {
 // Open returns the number of votes that were not secret.
 func (c VoteCounts) Open() int { return c.Passed + c.NotPassed + c.NonBinding }
 
-// BallotCounts counts one person's answers in the votes for or against a proposal that were recorded by name.
+// BallotCounts counts the answers in the votes for or against a proposal that were recorded by name.
 type BallotCounts struct {
 	For     int `json:"for,omitempty"`
 	Against int `json:"against,omitempty"`

@@ -13,7 +13,6 @@ import (
 	"phonghop/server/internal/officialdocs/faircopy"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
@@ -49,21 +48,6 @@ func asMeetingRefusal(err error) error {
 		return refuse(meeting.Code(refusal.Code), refusal.Excerpt)
 	}
 	return err
-}
-
-// withStatistics fills in the body of a statistics report. It returns other texts unchanged.
-func (s *Service) withStatistics(ctx context.Context, t officialText) (officialText, error) {
-	period := t.history.Settings.Statistics
-	if period == (org.Period{}) {
-		return t, nil
-	}
-
-	figures, err := s.buildStatistics(ctx, t.caller, protocol.StatisticsQuery{Period: period, Body: t.data.Meeting.Body}, t.data)
-	if err == nil {
-		t.Document = t.data.ForApproval(figures.Document(), t.history)
-	}
-
-	return t, err
 }
 
 // storeFilledTemplate returns the hash of the PDF that the office's template gives for a generated text.

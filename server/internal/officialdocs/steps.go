@@ -86,6 +86,10 @@ func (s *Service) Configure(ctx context.Context, caller meeting.PersonID, id ID,
 		return err
 	}
 
+	if err := s.checkStatisticsPeriod(o, body.Settings.Statistics); err != nil {
+		return err
+	}
+
 	source := &body.Settings.Source
 	old := o.document.Settings.Source
 	switch source.Hash {

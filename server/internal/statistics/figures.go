@@ -17,10 +17,13 @@ type figures struct {
 	Totals  protocol.MeetingFigures `json:"totals"` // zero for written opinions
 	Kind    string                  `json:"kind"`
 	Started time.Time               `json:"started"` // of the first sitting
+	// Headcount is as in protocol.MeetingStatistics.
+	Headcount int `json:"headcount"`
 	// LastVoteClosed is the latest among the announced votes, including those of restricted items.
 	LastVoteClosed  time.Time                           `json:"last_vote_closed"`
 	Votes           protocol.VoteCounts                 `json:"votes"`
 	Opinions        protocol.VoteCounts                 `json:"opinions"`
+	Answers         protocol.BallotCounts               `json:"answers"` // in the Opinions
 	Replies         protocol.Replies                    `json:"replies"`
 	People          map[meeting.PersonID]*personFigures `json:"people"`
 	Documents       []document                          `json:"documents"`
@@ -50,6 +53,7 @@ type document struct {
 func figuresOf(m record.Meeting) *figures {
 	f := &figures{Kind: m.Kind, People: map[meeting.PersonID]*personFigures{}}
 	attendees := f.addSittings(m.Sittings, m.HasIssuedMinutes)
+	f.Headcount = headcount(m, len(attendees))
 	for _, item := range m.Items {
 		for _, v := range item.Votes() {
 			if v.Closed.After(f.LastVoteClosed) {
@@ -64,7 +68,7 @@ func figuresOf(m record.Meeting) *figures {
 
 		f.OpenItems = append(f.OpenItems, item.ID)
 		if len(m.Sittings) > 0 {
-			f.addDocuments(item, attendees)
+			f.addDocuments(item, attendees, m.Sittings[len(m.Sittings)-1].Ended)
 		}
 
 		for _, e := range item.Entries {
@@ -90,6 +94,34 @@ func figuresOf(m record.Meeting) *figures {
 	}
 
 	return f
+}
+
+// headcount returns the number of people at a meeting, given the number of those who are named. It returns 0 unless most
+// participants' presence or absence was recorded. Secretaries often leave themselves off the roll.
+func headcount(m record.Meeting, named int) int {
+	unnamed := 0
+	isRecorded := map[meeting.PersonID]bool{}
+	for _, s := range m.Sittings {
+		unnamed = max(unnamed, s.Unnamed)
+		for _, a := range s.Attendees {
+			if !a.Unrecorded {
+				isRecorded[a.Person] = true
+			}
+		}
+	}
+
+	unrecorded := 0
+	for _, p := range m.People {
+		if !isRecorded[p.Person] && !p.HasRole(meeting.Secretary) {
+			unrecorded++
+		}
+	}
+
+	isChairAlone := named+unnamed < 2
+	if isChairAlone || len(isRecorded) <= unrecorded {
+		return 0
+	}
+	return named + unnamed
 }
 
 // markRecordedSpeeches notes for whom the number of speeches is known: the speakers, and those who attended with them.
@@ -156,6 +188,9 @@ func (f *figures) addSittings(sittings []record.Sitting, hasIssuedMinutes bool) 
 			case a.Member:
 				f.person(a.Participant).addAttendance(a)
 				f.Totals.Expected++
+				if !a.Attended && a.AbsenceReason != "" {
+					f.Totals.Excused++
+				}
 			}
 		}
 	}
@@ -189,7 +224,9 @@ func (p *personFigures) addAttendance(a record.Attendee) {
 	}
 }
 
-func (f *figures) addDocuments(item record.Item, attendees map[meeting.PersonID]record.Person) {
+// addDocuments adds the documents that an item had when the meeting ended. A meeting that is written up afterwards is closed
+// later than that.
+func (f *figures) addDocuments(item record.Item, attendees map[meeting.PersonID]record.Person, ended time.Time) {
 	readers := 0
 	for id, p := range attendees {
 		if !p.HasRole(meeting.Guest) || slices.Contains(item.Audience, id) {
@@ -198,7 +235,7 @@ func (f *figures) addDocuments(item record.Item, attendees map[meeting.PersonID]
 	}
 
 	for _, d := range item.Documents {
-		if first, ok := d.Version(1); ok && !d.AddedAfterClose {
+		if first, ok := d.Version(1); ok && !d.AddedAfterClose && !first.At.After(ended) {
 			f.Documents = append(f.Documents, document{Unit: item.Unit, UnitID: item.UnitID, Attached: first.At})
 			f.Totals.Pages += d.LatestVersion().Pages
 			f.Totals.PagesNotPrinted += d.LatestVersion().Pages * readers
@@ -233,12 +270,13 @@ func (f *figures) addVote(v record.Vote, people map[meeting.PersonID]record.Pers
 	for _, id := range v.Roll.Electors() {
 		voter := people[id]
 		voter.Person = id
-		ballots := &f.person(voter).Votes
-		if v.Plan.InAdvance {
-			ballots = &f.person(voter).Opinions
-		}
 		ballot, _ := v.Choices.Get(id)
-		countBallot(ballots, v.Plan.Poll.Options, ballot)
+		if v.Plan.InAdvance {
+			countBallot(&f.person(voter).Opinions, v.Plan.Poll.Options, ballot)
+			countBallot(&f.Answers, v.Plan.Poll.Options, ballot)
+		} else {
+			countBallot(&f.person(voter).Votes, v.Plan.Poll.Options, ballot)
+		}
 	}
 }
 

@@ -43,25 +43,27 @@ func New(registry *engine.Registry, kv kvstore.Store, programVersion string) *Se
 	}
 }
 
-// Compute returns the statistics of the meetings and written opinions that match q and in which person is a secretary
-// or chair, or of all that match if person is a roster.Leader (SPEC [H41]). It returns a *meeting.Refusal for an invalid
-// period or an unknown body or unit. It fails if any of these meetings cannot be read, because the figures
-// would be wrong without it.
+// Compute returns the statistics of the meetings and written opinions that match q (SPEC [H41]). Unless
+// protocol.GetsOfficeStatistics is true for person, it counts only those in which they are a secretary or chair. It returns a
+// *meeting.Refusal for an invalid period or an unknown body or unit. It fails if any of these meetings cannot be read,
+// because the figures would be wrong without it.
 func (s *Service) Compute(ctx context.Context, person string, q protocol.StatisticsQuery) (protocol.Statistics, error) {
 	room := s.registry.Roster().State()
 	if err := validate(q, room.Org); err != nil {
 		return protocol.Statistics{}, err
 	}
 
-	isLeader := room.People[roster.PersonID(person)].Has(roster.Leader)
-	list := slices.DeleteFunc(s.meetingsOf(person, isLeader), func(m protocol.MeetingSummary) bool {
+	isWholeOffice := protocol.GetsOfficeStatistics(room.People[roster.PersonID(person)])
+	list := slices.DeleteFunc(s.meetingsOf(person, isWholeOffice), func(m protocol.MeetingSummary) bool {
 		isOfOtherBody := q.Body != "" && m.Body != q.Body
 		isOfOtherUnit := q.Unit != "" && !room.Org.IsWithin(m.HostUnit, q.Unit)
 		return isOfOtherBody || isOfOtherUnit
 	})
 	slices.SortStableFunc(list, func(a, b protocol.MeetingSummary) int { return a.Since.Compare(b.Since) })
-	total := newSum(q, room, s.registry.Now())
-	total.out.WholeOffice = isLeader
+
+	names := room.Org
+	total := newSum(q, names, room.DaysOff, s.registry.Now())
+	total.out.WholeOffice = isWholeOffice
 
 	for _, m := range list {
 		if err := s.addIfInPeriod(ctx, total, m); err != nil {
@@ -72,8 +74,8 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 	return total.finish(), nil
 }
 
-func (s *Service) meetingsOf(person string, isLeader bool) []protocol.MeetingSummary {
-	if isLeader {
+func (s *Service) meetingsOf(person string, isWholeOffice bool) []protocol.MeetingSummary {
+	if isWholeOffice {
 		return s.registry.Catalog().PublishedMeetings()
 	}
 	all := s.registry.Catalog().List(person, meeting.ForMeeting, meeting.ForOpinions)
@@ -109,6 +111,9 @@ func (s *Service) addIfInPeriod(ctx context.Context, total *sum, m protocol.Meet
 	case m.Cancelled != "" && inPeriod(m.Starts):
 		total.out.Cancelled++
 		return nil
+	case isAwaitingWriteUp(m, total.out.At) && inPeriod(m.Starts):
+		total.out.Unfinished++
+		return nil
 	case !inPeriod(m.Since):
 		return nil
 	case m.Phase != string(meeting.Closed):
@@ -127,6 +132,11 @@ func (s *Service) addIfInPeriod(ctx context.Context, total *sum, m protocol.Meet
 	}
 
 	return err
+}
+
+// isAwaitingWriteUp reports whether the day of a meeting has passed, and nobody has recorded whether it was held.
+func isAwaitingWriteUp(m protocol.MeetingSummary, now time.Time) bool {
+	return m.Since.IsZero() && m.Phase != string(meeting.Closed) && !m.IsPostponed && org.DateOf(m.Starts) < org.DateOf(now)
 }
 
 // figuresOf returns the current figures of a meeting, from the cache if possible.

@@ -40,6 +40,7 @@ func TestLengthAndAttendanceOfTwoSittings(t *testing.T) { // [H41]
 
 	got := r.compute(chair, march)
 	want := protocol.MeetingFigures{Meetings: 1, Sittings: 2, Minutes: 100 + 45, TimedMeetings: 1, Expected: 5, Unrecorded: 1, Attended: 4}
+	want.Excused = 1
 	assertEqual(t, "total", got.Total, want)
 	assertEqual(t, "months", got.Months, []protocol.MonthFigures{{Month: "2027-03", MeetingFigures: want}})
 
@@ -91,6 +92,29 @@ func TestNothingIsComputedFromWhatWasNotRecorded(t *testing.T) { // [H41]
 		[]any{protocol.Share{}, protocol.Share{}, 2})
 }
 
+func TestMeetingThatIsWrittenUpCountsOnItsOwnDay(t *testing.T) { // [H41]
+	r := newRoom(t).publish("m", meeting.Description{})
+	assertEqual(t, "unfinished on its day", r.at("03-10 23:00").compute(chair, march).Unfinished, 0)
+	assertEqual(t, "unfinished afterwards", r.at("03-11 00:00").compute(chair, march).Unfinished, 1)
+
+	r.at("04-02 08:00").attach("fee", "notebook", 3)
+	started := time.Date(2027, 3, 10, 1, 0, 0, 0, time.UTC)
+	sitting := meeting.SittingRecorded{Sitting: 1, Started: started, Ended: started.Add(time.Hour), Unnamed: 30}
+	sitting.Chairs = []meeting.PersonID{chair}
+	r.do(secretary, meeting.RecordSitting{SittingRecorded: sitting, Closes: true})
+	assertEqual(t, "headcount without a roll call", r.compute(chair, march).Meetings[0].Headcount, 0)
+
+	for _, who := range []meeting.PersonID{an, binh} {
+		r.do(secretary, meeting.CorrectAttendance{Sitting: 1, Person: who, As: attendance.Present})
+	}
+
+	got := r.compute(chair, march)
+	assertEqual(t, "unfinished, headcount, documents", []int{got.Unfinished, got.Meetings[0].Headcount, got.UnitTotal.Documents},
+		[]int{0, 33, 0})
+	april := protocol.StatisticsQuery{Period: org.Period{From: "2027-04-01", Until: "2027-04-30"}}
+	assertEqual(t, "meetings in the month of the entry", r.compute(chair, april).Total.Meetings, 0)
+}
+
 func TestRepliesToAPoll(t *testing.T) { // [H41]
 	r := newRoom(t)
 	r.meeting = "poll"
@@ -111,6 +135,7 @@ func TestRepliesToAPoll(t *testing.T) { // [H41]
 		t.Errorf("polls: %+v", got.Polls)
 	}
 
+	assertEqual(t, "answers", got.Polls[0].Answers, protocol.BallotCounts{For: 4, NotCast: 2})
 	replies := perPerson(got, protocol.PersonFigures.ReplyRate)
 	assertEqual(t, "a member who answered, and one who left", []any{replies[an], replies[binh]}, []any{
 		protocol.Share{Part: 1, Whole: 1},
@@ -128,7 +153,7 @@ func TestRepliesToAPoll(t *testing.T) { // [H41]
 	assertEqual(t, "a member who did not answer", silent.Replies, protocol.Replies{Asked: 1})
 }
 
-func TestLeaderGetsTheWholeOfficeWithoutRestrictedContent(t *testing.T) { // [H41]
+func TestLeaderAndRoomSecretaryGetTheWholeOfficeWithoutRestrictedContent(t *testing.T) { // [H41] [H90]
 	r := newRoom(t).publish("m", meeting.Description{})
 	r.attach("staff", "list", 5)
 	r.at("03-10 08:00").open("staff", chair, an)
@@ -144,11 +169,11 @@ func TestLeaderGetsTheWholeOfficeWithoutRestrictedContent(t *testing.T) { // [H4
 	r.do(chair, meeting.Close{})
 
 	leader := roster.Person{ID: "leader", Kind: roster.KindPerson, Name: "L", Position: "Chánh Văn phòng"}
-	for _, roles := range [][]roster.Role{nil, roster.SetupRoles(), {roster.Leader}, nil} {
+	for _, roles := range [][]roster.Role{nil, {roster.Administrator, roster.Auditor}, {roster.Secretary}, {roster.Leader}, nil} {
 		r.changeRoster(roster.SetPerson{Person: leader.WithRoles(roles...).WithExplicitRoles()})
 		got := r.compute("leader", march)
-		isLeader := len(roles) == 1
-		if got.WholeOffice != isLeader || (len(got.Meetings) == 2) != isLeader || (len(got.People) > 0) != isLeader {
+		getsAll := len(roles) == 1
+		if got.WholeOffice != getsAll || (len(got.Meetings) == 2) != getsAll || (len(got.People) > 0) != getsAll {
 			t.Errorf("with the roles %v: %+v", roles, got)
 		}
 		all := fmt.Sprint(got)
@@ -338,7 +363,7 @@ func TestOnlySecretariesAndChairsGetFigures(t *testing.T) {
 	r.publish("m", meeting.Description{}).at("03-10 08:00").open("fee", chair, an)
 	r.do(chair, meeting.Close{})
 
-	for who, want := range map[meeting.PersonID]int{chair: 1, secretary: 1, an: 0, guest: 0, admin: 0} {
+	for who, want := range map[meeting.PersonID]int{chair: 1, secretary: 1, an: 0, guest: 0, admin: 1} {
 		got := r.compute(who, march)
 		assertEqual(
 			t,

@@ -16,6 +16,9 @@ import (
 // figuresPrefix names the stored figures, by meeting ID.
 const figuresPrefix kvstore.Prefix[*figures] = kvstore.StatisticsKeyPrefix
 
+// figuresVersion must be raised when the same record gives other figures.
+const figuresVersion = 2
+
 // load returns a meeting's stored figures, or nil if they are missing, unreadable or outdated. version names everything
 // that the current figures depend on, and is the title of their entry in the key-value store.
 func (s *Service) load(ctx context.Context, id string) (f *figures, version string, err error) {
@@ -24,7 +27,7 @@ func (s *Service) load(ctx context.Context, id string) (f *figures, version stri
 		return nil, "", err
 	}
 
-	version = fmt.Sprintf("%s, reducer %d, %d events", s.program, meeting.ReducerVersion, count)
+	version = fmt.Sprintf("%s, figures %d, reducer %d, %d events", s.program, figuresVersion, meeting.ReducerVersion, count)
 	stored, _, err := figuresPrefix.Key(id).Record(ctx, s.kv)
 	if errors.Is(err, kvstore.ErrDecode) {
 		return nil, version, nil

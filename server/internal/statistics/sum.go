@@ -8,7 +8,6 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -19,23 +18,28 @@ const monthLayout = "2006-01"
 
 // sum adds up the figures of meetings, which must be added oldest first.
 type sum struct {
-	out       protocol.Statistics
-	calendar  workday.Calendar
-	structure org.State // gives renamed units their present names
-	people    map[meeting.PersonID]*personFigures
-	units     map[string]*protocol.UnitFigures // by org.NameKey
-	tasks     []task.Task
+	out      protocol.Statistics
+	calendar workday.Calendar
+	names    org.State // the only source of the names of units and bodies
+	bodies   map[org.BodyID]*protocol.BodyFigures
+	people   map[meeting.PersonID]*personFigures
+	units    map[string]*protocol.UnitFigures // by org.NameKey
+	tasks    []task.Task
 }
 
 // newSum starts the statistics for a valid query, with an empty entry for each month.
-func newSum(q protocol.StatisticsQuery, room roster.State, now time.Time) *sum {
+func newSum(q protocol.StatisticsQuery, names org.State, calendar workday.Calendar, now time.Time) *sum {
 	s := &sum{
-		out:       protocol.Statistics{StatisticsQuery: q, At: now.UTC().Truncate(time.Second)},
-		calendar:  room.DaysOff,
-		structure: room.Org,
-		people:    map[meeting.PersonID]*personFigures{},
-		units:     map[string]*protocol.UnitFigures{},
+		out:      protocol.Statistics{StatisticsQuery: q, At: now.UTC().Truncate(time.Second)},
+		calendar: calendar,
+		names:    names,
+		bodies:   map[org.BodyID]*protocol.BodyFigures{},
+		people:   map[meeting.PersonID]*personFigures{},
+		units:    map[string]*protocol.UnitFigures{},
 	}
+
+	s.out.BodyName = names.Bodies[q.Body].Name
+	s.out.UnitName = names.Units[q.Unit].Name
 
 	month, _ := time.Parse(monthLayout, string(q.From[:len(monthLayout)]))
 	for last := string(min(q.Until, org.DateOf(now))); month.Format(monthLayout) <= last; month = month.AddDate(0, 1, 0) {
@@ -60,7 +64,7 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 
 	for _, t := range tasks {
 		if t.Parent == "" && (t.Source.Item == "" || slices.Contains(f.OpenItems, t.Source.Item)) {
-			s.tasks = append(s.tasks, t.AsOf(roster.State{Org: s.structure}, s.out.Until))
+			s.tasks = append(s.tasks, t.AsOf(roster.State{Org: s.names}, s.out.Until))
 		}
 	}
 
@@ -75,6 +79,7 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 				Ended:     f.LastVoteClosed,
 				Replies:   f.Replies,
 				Questions: f.Opinions,
+				Answers:   f.Answers,
 			})
 	}
 
@@ -85,11 +90,14 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 	s.out.Meetings = append(s.out.Meetings, protocol.MeetingStatistics{
 		ID:             m.ID,
 		Title:          m.Title,
+		Started:        f.Started,
 		Ended:          m.Since,
+		Headcount:      f.Headcount,
 		MeetingFigures: f.Totals,
 	})
 
 	addMeetingFigures(&s.out.Total, f.Totals)
+	s.addToBody(s.names.Bodies[m.Body], f.Totals)
 	month := m.Since.In(workday.VietnamTimeZone).Format(monthLayout)
 	if i := slices.IndexFunc(s.out.Months, func(x protocol.MonthFigures) bool { return x.Month == month }); i >= 0 {
 		addMeetingFigures(&s.out.Months[i].MeetingFigures, f.Totals)
@@ -97,12 +105,19 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 
 	deadline := org.DateOf(s.calendar.SubtractWorkdays(f.Started, meeting.DocumentLeadDays(f.Kind)))
 	for _, d := range f.Documents {
-		counts := protocol.UnitFigures{Unit: cmp.Or(s.structure.Units[d.UnitID].Name, d.Unit), Documents: 1}
+		counts := protocol.UnitFigures{Unit: cmp.Or(s.names.Units[d.UnitID].Name, d.Unit), Documents: 1}
 		if org.DateOf(d.Attached) > deadline {
 			counts.LateDocuments = 1
 		}
 		s.addToUnit(counts)
 	}
+}
+
+func (s *sum) addToBody(body org.Body, f protocol.MeetingFigures) {
+	if s.bodies[body.ID] == nil {
+		s.bodies[body.ID] = &protocol.BodyFigures{Name: body.Name, IsCouncil: body.IsCouncil}
+	}
+	addMeetingFigures(&s.bodies[body.ID].MeetingFigures, f)
 }
 
 // addToUnit adds to a unit and to the total. Names that differ only in case or spacing are the same unit.
@@ -133,6 +148,12 @@ func (s *sum) finish() protocol.Statistics {
 			TasksOpen:    t.OpenCount,
 			TasksUndated: t.CompletedUndatedCount,
 		})
+	}
+
+	for _, body := range append(s.names.SortedBodies(), org.Body{}) {
+		if figures := s.bodies[body.ID]; figures != nil {
+			s.out.Bodies = append(s.out.Bodies, *figures)
+		}
 	}
 
 	slices.SortStableFunc(s.out.Polls, func(a, b protocol.PollStatistics) int { return a.Ended.Compare(b.Ended) })
@@ -201,6 +222,7 @@ func addMeetingFigures(total *protocol.MeetingFigures, f protocol.MeetingFigures
 	total.Unrecorded += f.Unrecorded
 	total.Expected += f.Expected
 	total.Attended += f.Attended
+	total.Excused += f.Excused
 	total.Pages += f.Pages
 	total.PagesNotPrinted += f.PagesNotPrinted
 }

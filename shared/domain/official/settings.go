@@ -25,7 +25,7 @@ type Settings struct {
 	Source File `json:"source,omitzero"`
 	// UseTemplate lays out the generated text with the office's template.
 	UseTemplate bool `json:"use_template,omitempty"`
-	// Statistics makes an added Report the statistics of the body's meetings in a period.
+	// Statistics makes an added Report the report on the meetings of a period (SPEC [H90]).
 	Statistics org.Period `json:"statistics,omitzero"`
 	// Fills holds the words for the dotted blanks of an own or adopted text, in reading order. KeepDots marks dots that
 	// are no blank.

@@ -3,6 +3,7 @@ package generator
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,31 +11,505 @@ import (
 
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/shared/datefmt"
-	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
 
-// Statistics contains the data for the statistics of a period, which can be written as an official report or as an
-// Excel workbook. Both say what they cover and how they count.
+// Statistics contains the figures of a period, which can be written as the office's report or as an Excel workbook. It
+// takes the names of bodies and units from the figures, except those of the issuer and the recipients.
 type Statistics struct {
 	protocol.Statistics
 	// Office supplies the issuer, the recipients and the time zone. Of its Meeting, only the body counts.
 	Office MeetingData
-	// Requester is the name of the person whose meetings are counted, unless all are. BodyName and UnitName are empty unless
-	// the query selects a body or a unit.
-	Requester, BodyName, UnitName string
+	// Requester is the person whose meetings the workbook counts, unless it counts all.
+	Requester string
 }
 
-// statisticsSection is one topic: a section of the report, and a sheet of the workbook if it has rows.
-type statisticsSection struct {
-	title, sheet string
-	summary      []string
-	// method says how the figures are counted.
-	method  string
-	columns []decree30.Column // without the row number
-	// rows has cells of type string, int, percent or time.Time.
-	rows [][]any
+const (
+	// maxReportPages limits the report without its annexes.
+	maxReportPages = 2
+	// maxListedRows is the longest list of meetings or polls in a report on several months.
+	maxListedRows = 40
+)
+
+// reportSection is a numbered section of the report.
+type reportSection struct {
+	title      string
+	paragraphs []string
+	// table has no rows if there is nothing to list. It follows the first paragraph, or stands under tableTitle in an annex.
+	table      decree30.Table
+	tableTitle string
+}
+
+// Document returns the office's report in the format of Decree 30/2020 (SPEC [H91]). The figures must be those of the whole
+// office. Its number and date are left to be filled in. If it would not fit maxReportPages, its tables move to an annex.
+func (s Statistics) Document() decree30.Document {
+	sections := s.reportSections()
+	short := s.report(sections, false)
+	if pages, err := short.PDFWithPageCount(io.Discard); err == nil && pages-len(short.Annexes) <= maxReportPages {
+		return short // the annex with the method has one page
+	}
+	return s.report(sections, true)
+}
+
+func (s Statistics) reportSections() []reportSection {
+	return []reportSection{s.meetingSection(), s.pollSection(), s.taskSection()}
+}
+
+func (s Statistics) report(sections []reportSection, hasAnnexOfTables bool) decree30.Document {
+	topic := strings.ToLower(protocol.StatisticsSubject) + " " + s.periodText()
+	out := decree30.Document{
+		Title:    "Báo cáo " + topic,
+		Author:   s.Office.Room,
+		Created:  s.At.In(s.Office.Zone),
+		FontSize: 13,
+		Kind:     "BÁO CÁO",
+		Subject:  []string{protocol.StatisticsSubject, s.periodText() + s.selectionText()},
+		Body:     []decree30.Block{decree30.Paragraph(s.opening(topic))},
+	}
+
+	var tables []decree30.Block
+	for i, section := range sections {
+		blocks := decree30.Paragraphs(strings.Join(section.paragraphs, "\n"))
+		switch {
+		case len(section.table.Rows) == 0:
+		case hasAnnexOfTables:
+			tables = append(tables, decree30.Heading{Text: fmt.Sprintf("%d. %s", len(tables)/2+1, section.tableTitle), Level: 1})
+			tables = append(tables, section.table)
+		default:
+			blocks[0] = decree30.Paragraph(section.paragraphs[0] + " Cụ thể như sau:")
+			blocks = slices.Insert(blocks, 1, decree30.Block(section.table))
+		}
+
+		out.Body = append(out.Body, decree30.Heading{Text: romanNumeral(i+1) + ". " + section.title, Level: 1})
+		out.Body = append(out.Body, blocks...)
+	}
+
+	annexes := "cách tính số liệu tại Phụ lục kèm theo"
+	out.Annexes = []decree30.Annex{s.annex("Phụ lục", "CÁCH TÍNH SỐ LIỆU", s.method())}
+	if len(tables) > 0 {
+		annexes = "số liệu chi tiết tại Phụ lục I, cách tính tại Phụ lục II kèm theo"
+		out.Annexes[0].Label = "Phụ lục II"
+		out.Annexes = slices.Insert(out.Annexes, 0, s.annex("Phụ lục I", "SỐ LIỆU CHI TIẾT", tables))
+	}
+
+	out.Body = append(out.Body, decree30.Paragraph("Trên đây là báo cáo "+topic+" ("+annexes+")./."))
+	return s.Office.issue(official.Report, out, time.Time{})
+}
+
+func (s Statistics) issuer() string {
+	return cmp.Or(s.Office.issuerName(official.Report), s.Office.Room)
+}
+
+// annex leaves the number and the date blank. Decree 30/2020, annex I, has them filled in only on paper.
+func (s Statistics) annex(label, title string, body []decree30.Block) decree30.Annex {
+	head := s.Office.head(official.Report, time.Time{})
+	reference := fmt.Sprintf("(Kèm theo Báo cáo số %s ngày %s tháng %[2]s năm 20%[2]s của %s)", head.Number, blank, s.issuer())
+	return decree30.Annex{Label: label, Title: title, Reference: reference, Body: body}
+}
+
+func (s Statistics) opening(topic string) string {
+	var limits []string
+	if s.today() <= string(s.Until) && s.calendarPeriodName() != "" {
+		limits = append(limits, "tính đến ngày "+datefmt.Day(s.today()))
+	}
+	if s.RestrictedItems > 0 {
+		limits = append(limits, sentence("không kể %s nội dung có thành phần hạn chế", s.RestrictedItems))
+	}
+
+	if len(limits) > 0 {
+		topic += " (" + strings.Join(limits, "; ") + ")"
+	}
+	return s.issuer() + " báo cáo " + topic + " như sau:"
+}
+
+// selectionText names the body and the hosting unit to which the figures are limited, after a space. It is empty for all meetings.
+func (s Statistics) selectionText() (out string) {
+	if s.BodyName != "" {
+		out = " của " + s.BodyName
+	}
+	if s.UnitName != "" {
+		out += " (các cuộc họp, đợt lấy ý kiến do " + s.UnitName + " và đơn vị trực thuộc chủ trì)"
+	}
+	return out
+}
+
+func (s Statistics) today() string { return s.At.In(s.Office.Zone).Format(time.DateOnly) }
+
+// periodText names the period. One that has no name and is still running ends on the day of the report.
+func (s Statistics) periodText() string {
+	until := string(s.Until)
+	if today := s.today(); today >= string(s.From) {
+		until = min(until, today)
+	}
+	return cmp.Or(s.calendarPeriodName(), "từ ngày "+datefmt.Day(s.From)+" đến ngày "+datefmt.Day(until))
+}
+
+// calendarPeriodName returns the name of a month, a quarter, a year, or its first six or nine months, or else "".
+func (s Statistics) calendarPeriodName() string {
+	first, _ := time.Parse(time.DateOnly, string(s.From))
+	lasts := func(months int) bool {
+		return first.Day() == 1 && first.AddDate(0, months, -1).Format(time.DateOnly) == string(s.Until)
+	}
+
+	month := int(first.Month())
+	year := "năm " + strconv.Itoa(first.Year())
+	switch {
+	case lasts(1):
+		return strings.TrimPrefix(datefmt.LongDate(first), "ngày 01 ")
+	case lasts(3) && month%3 == 1:
+		return "quý " + romanNumeral(month/3+1) + " " + year
+	case month != 1:
+		return ""
+	case lasts(6):
+		return "6 tháng đầu " + year
+	case lasts(9):
+		return "9 tháng đầu " + year
+	case lasts(12):
+		return year
+	}
+
+	return ""
+}
+
+// inPeriod returns the words with which a sentence about the period begins, such as "Trong tháng".
+func (s Statistics) inPeriod() string {
+	word, _, _ := strings.Cut(s.calendarPeriodName(), " ")
+	if word == "tháng" || word == "quý" || word == "năm" {
+		return "Trong " + word
+	}
+	return "Trong kỳ báo cáo"
+}
+
+// hasHeld begins a sentence that counts meetings or polls. The office is its subject only if all of them are counted.
+func (s Statistics) hasHeld() string {
+	if s.WholeOffice && s.selectionText() == "" {
+		return s.inPeriod() + ", cơ quan đã tổ chức"
+	}
+	return s.inPeriod() + " có"
+}
+
+func (s Statistics) isTooLongToList(rows int) bool { return len(s.Months) > 1 && rows > maxListedRows }
+
+func (s Statistics) meetingSection() reportSection {
+	out := reportSection{title: "TỔ CHỨC HỌP", paragraphs: []string{s.meetingsText()}}
+	out.tableTitle, out.table = s.meetingTable()
+	for _, body := range s.Bodies {
+		out.paragraphs = append(out.paragraphs, s.attendanceText(body))
+	}
+
+	out.paragraphs = append(out.paragraphs, joinSentences(s.votesText(), s.documentsText()), s.exclusionsText())
+	return out
+}
+
+func (s Statistics) meetingsText() string {
+	var parts []string
+	for _, body := range s.Bodies {
+		if body.Name == "" {
+			parts = append(parts, sentence("%s cuộc họp khác", body.Meetings))
+		} else {
+			parts = append(parts, sentence("%s %s của %s", body.Meetings, inTerms(body.IsCouncil, "phiên họp"), body.Name))
+		}
+	}
+
+	switch {
+	case s.Total.Meetings == 0:
+		return s.inPeriod() + " không có cuộc họp nào được ghi nhận."
+	case len(parts) > 1:
+		return sentence("%s %s cuộc họp, gồm %s.", s.hasHeld(), s.Total.Meetings, joinWithAnd(parts))
+	case len(parts) == 1 && s.Bodies[0].Name != "":
+		return s.hasHeld() + " " + parts[0] + "."
+	}
+
+	return sentence("%s %s cuộc họp.", s.hasHeld(), s.Total.Meetings)
+}
+
+func (s Statistics) meetingTable() (title string, out decree30.Table) {
+	if s.isTooLongToList(len(s.Meetings)) {
+		out = reportTable("Tháng", 40, "Số cuộc họp", "Lượt thành viên dự họp")
+		for _, m := range s.Months {
+			attended := noFigure
+			if share := m.Attendance(); share.IsKnown() {
+				attended = formatNumber(share.Part) + "/" + formatNumber(share.Whole)
+			}
+			addReportRow(&out, "Tháng "+monthLabel(m), formatNumber(m.Meetings), attended)
+		}
+		return "Số cuộc họp theo tháng", out
+	}
+
+	out = reportTable("Cuộc họp", 25, "Ngày họp", "Số người dự")
+	for _, m := range s.Meetings {
+		days := s.dateText(m.Ended)
+		if first := s.dateText(m.Started); !m.Started.IsZero() && first != days {
+			days = first + " - " + days
+		}
+
+		headcount := noFigure
+		if m.Headcount > 0 {
+			headcount = formatNumber(m.Headcount)
+		}
+		addReportRow(&out, meetingLabel(m), days, headcount)
+	}
+
+	return "Các cuộc họp", out
+}
+
+func (s Statistics) dateText(t time.Time) string { return datefmt.Date(t.In(s.Office.Zone)) }
+
+func meetingLabel(m protocol.MeetingStatistics) string {
+	return cmp.Or(m.Title, "Cuộc họp có thành phần hạn chế")
+}
+
+func monthLabel(m protocol.MonthFigures) string {
+	year, month, _ := strings.Cut(m.Month, "-")
+	return month + "/" + year
+}
+
+// attendanceText is empty for meetings without members.
+func (s Statistics) attendanceText(body protocol.BodyFigures) string {
+	who := inTerms(body.IsCouncil, "Thành viên ") + body.Name
+	if body.Name == "" && len(s.Bodies) > 1 {
+		who = "Tại các cuộc họp khác, thành viên"
+	}
+	who = strings.TrimSpace(who)
+
+	switch {
+	case !body.HasMembers():
+		return ""
+	case !body.Attendance().IsKnown():
+		return sentence("%s có %s/%s lượt chưa được điểm danh nên chưa tính tỷ lệ dự họp.",
+			who, body.Unrecorded, body.Unrecorded+body.Expected)
+	}
+
+	out := sentence("%s dự họp %s/%s lượt, đạt %s", who, body.Attended, body.Expected, percentOf(body.Attended, body.Expected))
+	if body.Unrecorded > 0 {
+		out += sentence(" (không kể %s lượt chưa điểm danh)", body.Unrecorded)
+	}
+
+	switch absent := body.Expected - body.Attended; {
+	case absent == 0:
+	case absent == body.Excused:
+		out += sentence("; vắng %s lượt có lý do", absent)
+	default:
+		out += sentence("; vắng %s lượt", absent) + includingCount(body.Excused, "lượt có lý do")
+	}
+
+	return out + "."
+}
+
+func (s Statistics) votesText() (out string) {
+	if open := s.Votes.Open(); open > 0 {
+		out = sentence("Tại các cuộc họp, có %s vấn đề được biểu quyết công khai%s.", open, verdictsText(s.Votes))
+	}
+	if s.Votes.Secret > 0 {
+		out = joinSentences(out, sentence("Có %s lần bỏ phiếu kín.", s.Votes.Secret))
+	}
+	return out
+}
+
+// verdictsText continues a sentence that has given the number of open votes.
+func verdictsText(c protocol.VoteCounts) string {
+	switch open := c.Open(); {
+	case c.Passed == open && open == 1:
+		return " và đã được thông qua"
+	case c.Passed == open:
+		return " và đều được thông qua"
+	}
+
+	return ", trong đó " + countedParts(
+		counted{c.Passed, "vấn đề được thông qua"},
+		counted{c.NotPassed, "vấn đề chưa được thông qua"},
+		counted{c.NonBinding, "vấn đề chỉ để tham khảo"},
+	)
+}
+
+func (s Statistics) documentsText() string {
+	if s.UnitTotal.Documents == 0 {
+		return ""
+	}
+	return sentence("Có %s tài liệu họp (%s trang) được cung cấp bằng bản điện tử.", s.UnitTotal.Documents, s.Total.Pages)
+}
+
+// exclusionsText tells the reader which meetings the figures lack.
+func (s Statistics) exclusionsText() string {
+	parts := countedParts(
+		counted{s.Cancelled, "cuộc họp đã hủy"},
+		counted{s.Unfinished, "cuộc họp chưa cập nhật kết quả"},
+	)
+	if parts == "" {
+		return ""
+	}
+	return "Số liệu trên không bao gồm " + parts + "."
+}
+
+func (s Statistics) pollSection() reportSection {
+	out := reportSection{
+		title:      "LẤY Ý KIẾN BẰNG VĂN BẢN",
+		paragraphs: []string{s.inPeriod() + " không có đợt lấy ý kiến nào kết thúc."},
+		table:      reportTable("Nội dung", 25, "Ngày kết thúc", "Số phiếu trả lời", "Kết quả"),
+		tableTitle: "Các đợt lấy ý kiến",
+	}
+
+	var replies protocol.Replies
+	inPolls := 0
+	for _, p := range s.Polls {
+		replies.Asked += p.Asked
+		replies.Answered += p.Answered
+		inPolls += p.Questions.Open() + p.Questions.Secret
+
+		answered := noFigure
+		if p.Asked > 0 {
+			answered = formatNumber(p.Answered) + "/" + formatNumber(p.Asked)
+		}
+		addReportRow(&out.table, p.Title, s.dateText(p.Ended), answered, pollResultText(p.Questions))
+	}
+
+	if len(s.Polls) > 0 {
+		out.paragraphs[0] = sentence("%s %s đợt lấy ý kiến%s.", s.hasHeld(), len(s.Polls), repliesText(replies))
+	}
+	if s.isTooLongToList(len(s.Polls)) {
+		out.table.Rows = nil
+	}
+	if others := s.Opinions.Open() + s.Opinions.Secret - inPolls; others > 0 {
+		out.paragraphs = append(out.paragraphs, sentence("Có %s vấn đề thuộc chương trình họp được lấy ý kiến bằng văn bản.", others))
+	}
+
+	return out
+}
+
+func repliesText(r protocol.Replies) string {
+	if r.Asked == 0 {
+		return ""
+	}
+	return sentence("; nhận được %s/%s phiếu trả lời, đạt %s", r.Answered, r.Asked, percentOf(r.Answered, r.Asked))
+}
+
+func pollResultText(c protocol.VoteCounts) string {
+	switch decided := c.Passed + c.NotPassed; {
+	case c.Secret > 0:
+		return "Phiếu kín"
+	case decided == 0:
+		return "Tham khảo"
+	case c.NotPassed == 0:
+		return "Thông qua"
+	case c.Passed == 0:
+		return "Chưa thông qua"
+	default:
+		return fmt.Sprintf("Thông qua %d/%d vấn đề", c.Passed, decided)
+	}
+}
+
+func (s Statistics) taskSection() reportSection {
+	out := reportSection{
+		title:      "THỰC HIỆN NHIỆM VỤ ĐƯỢC GIAO",
+		paragraphs: []string{s.tasksText()},
+		table:      reportTable("Đơn vị chủ trì", 24, "Được giao", "Đã hoàn thành", "Chưa hoàn thành", "Trong đó quá hạn"),
+		tableTitle: "Nhiệm vụ theo đơn vị chủ trì",
+	}
+
+	for _, u := range s.Units {
+		if u.Tasks() > 0 {
+			addReportRow(&out.table, taskCells(cmp.Or(u.Unit, "Cá nhân được giao trực tiếp"), u)...)
+		}
+	}
+	if len(out.table.Rows) > 1 {
+		out.table.Rows = append(out.table.Rows, append([]string{""}, taskCells("Tổng cộng", s.UnitTotal)...))
+	}
+
+	if s.UnitTotal.TasksOverdue > 0 {
+		out.paragraphs = append(out.paragraphs, "Đề nghị các đơn vị, cá nhân khẩn trương hoàn thành nhiệm vụ đã quá hạn.")
+	}
+
+	return out
+}
+
+func taskCells(name string, u protocol.UnitFigures) []string {
+	pending := u.TasksOpen + u.TasksOverdue
+	return []string{name, formatNumber(u.Tasks()), formatNumber(u.Tasks() - pending), formatNumber(pending), formatNumber(u.TasksOverdue)}
+}
+
+func (s Statistics) tasksText() string {
+	u := s.UnitTotal
+	if u.Tasks() == 0 {
+		return "Không có nhiệm vụ nào được ghi nhận từ các cuộc họp, đợt lấy ý kiến " + strings.ToLower(s.inPeriod()) + "."
+	}
+
+	var parts []string
+	pending := u.TasksOpen + u.TasksOverdue
+	switch done := u.Tasks() - pending; done {
+	case 0:
+	case u.TasksOnTime:
+		parts = append(parts, sentence("đã hoàn thành đúng hạn %s nhiệm vụ", done))
+	default:
+		parts = append(parts, sentence("đã hoàn thành %s nhiệm vụ", done)+includingCount(u.TasksLate, "nhiệm vụ trễ hạn"))
+	}
+
+	if pending > 0 {
+		parts = append(parts, sentence("còn %s nhiệm vụ chưa hoàn thành", pending)+includingCount(u.TasksOverdue, "nhiệm vụ quá hạn"))
+	}
+
+	origin := "các cuộc họp"
+	if len(s.Polls) > 0 {
+		origin += ", đợt lấy ý kiến"
+	}
+	return sentence("Qua %s nêu trên, có %s nhiệm vụ được giao. Tính đến ngày %s, %s.",
+		origin, u.Tasks(), datefmt.Day(s.today()), strings.Join(parts, "; "))
+}
+
+// How the figures are counted. The annex of the report and the workbook share these texts.
+const (
+	meetingMethod = "Tính các cuộc họp đã kết thúc, kể cả cuộc họp được thư ký ghi lại sau, theo ngày họp cuối cùng trên thực tế. " +
+		"Số người dự gồm tất cả những người được ghi nhận có mặt; dấu “–” là chưa đủ số liệu điểm danh."
+	attendanceMethod = "Mỗi thành viên trong một buổi họp là một lượt. Dự một phần buổi họp hoặc dự qua điện thoại được tính là có mặt; " +
+		"cử người dự thay được tính là vắng. Lượt chưa điểm danh chỉ tính là vắng khi biên bản do hệ thống lập đã ban hành " +
+		"và buổi họp có quá nửa số thành viên dự. Không tính tỷ lệ khi từ một nửa số lượt trở lên chưa điểm danh."
+	voteMethod = "Tính các vấn đề đã công bố kết quả, kể cả biểu quyết bằng giơ tay hoặc phiếu giấy. Vấn đề biểu quyết lại chỉ tính " +
+		"lần cuối; bầu cử tính từng vòng. Chưa thông qua gồm cả trường hợp chưa đủ điều kiện quyết định. Bỏ phiếu kín chỉ tính số lần."
+	pollMethod = "Tính các đợt đã công bố kết quả, theo ngày ngừng nhận ý kiến. Số phiếu trả lời gồm cả phiếu giấy do thư ký nhập, " +
+		"tính trên số phiếu đã gửi."
+	taskMethod = "Tính các nhiệm vụ giao tại những cuộc họp, đợt lấy ý kiến trong kỳ, theo đơn vị của người chủ trì; không tính " +
+		"nhiệm vụ của kỳ trước, nhiệm vụ đã thu hồi và phần việc giao lại. Nhiệm vụ hoàn thành là nhiệm vụ đã được xác nhận kết quả. " +
+		"Đúng hạn hay trễ hạn được xác định theo ngày hoàn thành đã báo cáo và thời hạn sau khi gia hạn (nếu có)."
+)
+
+func (s Statistics) method() (out []decree30.Block) {
+	source := "Số liệu của toàn cơ quan"
+	if s.selectionText() != "" {
+		source = "Số liệu" + s.selectionText()
+	}
+	source += " được tổng hợp từ hệ thống phòng họp không giấy lúc " + s.Office.formatDateTime(s.At) +
+		". Không tính tài liệu, kết quả biểu quyết, ý kiến và nhiệm vụ của nội dung có thành phần hạn chế."
+
+	for i, entry := range [][2]string{
+		{"Phạm vi", source},
+		{"Cuộc họp", meetingMethod},
+		{"Thành viên dự họp", attendanceMethod},
+		{"Biểu quyết", voteMethod},
+		{"Lấy ý kiến", pollMethod},
+		{"Nhiệm vụ", taskMethod},
+	} {
+		out = append(out, decree30.LabeledParagraph(fmt.Sprintf("%d. %s", i+1, entry[0]), entry[1]))
+	}
+
+	return out
+}
+
+// reportTable returns a table with a row number, a text column that takes the free width, and centred columns of figureWidth
+// millimetres.
+func reportTable(name string, figureWidth float64, figures ...string) decree30.Table {
+	const numberWidth, tableWidth = 13, 162
+	out := decree30.Table{Columns: []decree30.Column{
+		{Title: "STT", Width: numberWidth, Center: true},
+		{Title: name, Width: tableWidth - numberWidth - figureWidth*float64(len(figures))},
+	}}
+	for _, title := range figures {
+		out.Columns = append(out.Columns, decree30.Column{Title: title, Width: figureWidth, Center: true})
+	}
+	return out
+}
+
+func addReportRow(t *decree30.Table, cells ...string) {
+	t.Rows = append(t.Rows, append([]string{strconv.Itoa(len(t.Rows) + 1)}, cells...))
 }
 
 // percent is a share from 0 to 100, with one decimal place.
@@ -43,24 +518,6 @@ type percent float64
 // percentOf rounds to one decimal place, but gives 0 or 100 only if that is exact. whole must be positive.
 func percentOf(part, whole int) percent {
 	return percent(protocol.Share{Part: part, Whole: whole}.Rounded(1000)) / 10
-}
-
-// noFigure stands in a table for a figure that was not recorded, or has nothing to be computed from.
-const noFigure = "–"
-
-// ifKnown returns a cell with the figure, or with noFigure.
-func ifKnown(isKnown bool, figure any) any {
-	if !isKnown {
-		return noFigure
-	}
-	return figure
-}
-
-func shareCell(s protocol.Share) any {
-	if !s.IsKnown() {
-		return noFigure
-	}
-	return percentOf(s.Part, s.Whole)
 }
 
 // String formats the share in Vietnamese, such as "93,3%".
@@ -76,217 +533,21 @@ func formatNumber(n int) string {
 	return fmt.Sprintf("%s.%03d", formatNumber(n/1000), n%1000)
 }
 
-func formatMinutes(minutes int) string {
-	switch {
-	case minutes < 60:
-		return fmt.Sprintf("%d phút", minutes)
-	case minutes%60 == 0:
-		return formatNumber(minutes/60) + " giờ"
-	}
-	return fmt.Sprintf("%s giờ %d phút", formatNumber(minutes/60), minutes%60)
-}
+// noFigure stands in a table for a figure that was not recorded, or has nothing to be computed from.
+const noFigure = "–"
 
-// sentence is like fmt.Sprintf, but formats each int with formatNumber, for the verb %s.
+// sentence is like fmt.Sprintf, but formats each int for the verb %s as a clerk does: "03", "12", "1.300".
 func sentence(format string, values ...any) string {
 	formatted := slices.Clone(values)
 	for i, v := range values {
-		if n, ok := v.(int); ok {
+		switch n, ok := v.(int); {
+		case ok && n > 0 && n < 10:
+			formatted[i] = "0" + formatNumber(n)
+		case ok:
 			formatted[i] = formatNumber(n)
 		}
 	}
 	return fmt.Sprintf(format, formatted...)
-}
-
-// periodText ends a period that is still running on the day of the report.
-func (s Statistics) periodText() string {
-	until := string(s.Until)
-	if today := s.At.In(s.Office.Zone).Format(time.DateOnly); today >= string(s.From) {
-		until = min(until, today)
-	}
-	return "từ ngày " + datefmt.Day(string(s.From)) + " đến ngày " + datefmt.Day(until)
-}
-
-// scope says which meetings the figures cover, and what they leave out.
-func (s Statistics) scope() []string {
-	text := "Số liệu lấy từ hệ thống phòng họp lúc " + s.Office.formatDateTime(s.At) +
-		", gồm các phiên họp và các đợt lấy ý kiến bằng văn bản"
-	if s.BodyName != "" {
-		text += " của " + s.BodyName + ","
-	}
-	if s.UnitName != "" {
-		text += " do " + s.UnitName + " hoặc đơn vị trực thuộc chủ trì,"
-	}
-
-	whose := " mà " + s.Requester + " được phân công làm thư ký hoặc chủ tọa."
-	if s.WholeOffice {
-		whose = ", trong phạm vi toàn cơ quan."
-	}
-
-	out := []string{text + " kết thúc " + s.periodText() + whose}
-	if s.Unfinished > 0 {
-		out = append(out, sentence("Không tính %s phiên họp đã khai mạc nhưng chưa bế mạc trên hệ thống.", s.Unfinished))
-	}
-
-	if s.RestrictedItems > 0 {
-		out = append(out, sentence(
-			"Không tính tài liệu, phát biểu, biểu quyết và nhiệm vụ của %s nội dung có thành phần hạn chế.",
-			s.RestrictedItems,
-		))
-	}
-
-	return out
-}
-
-func (s Statistics) sections() []statisticsSection {
-	return []statisticsSection{s.meetingSection(), s.attendanceSection(), s.speechSection(), s.voteSection(), s.opinionSection(),
-		s.pollSection(), s.documentSection(), s.taskSection()}
-}
-
-// Document returns the report in the Decree 30/2020 format. Its number and date are left to be filled in.
-func (s Statistics) Document() decree30.Document {
-	office := s.Office
-	out := decree30.Document{
-		Title:    "Báo cáo thống kê hoạt động họp " + s.periodText(),
-		Author:   office.Room,
-		Created:  s.At.In(office.Zone),
-		FontSize: 13,
-		Kind:     "BÁO CÁO",
-		Subject:  []string{"Thống kê hoạt động họp", s.periodText()},
-	}
-
-	out.Body = decree30.Paragraphs(strings.Join(s.scope(), "\n"))
-	for i, section := range s.sections() {
-		out.Body = append(out.Body, decree30.Heading{Text: fmt.Sprintf("%d. %s", i+1, section.title), Level: 1})
-		out.Body = append(out.Body, decree30.Paragraphs(strings.Join(section.summary, "\n"))...)
-		if len(section.rows) > 0 {
-			out.Body = append(out.Body,
-				decree30.Text{Runs: []decree30.Run{{Text: "Cách tính: " + section.method, Italic: true}}},
-				section.table(),
-			)
-		}
-	}
-
-	out.Body = append(out.Body, decree30.Paragraph("Trên đây là số liệu thống kê hoạt động họp "+s.periodText()+"./."))
-	return office.issue(official.Report, out, time.Time{})
-}
-
-func (s statisticsSection) table() decree30.Table {
-	out := decree30.Table{Columns: append([]decree30.Column{{Title: "STT", Width: 13, Center: true}}, s.columns...)}
-	for i, row := range s.rows {
-		cells := []string{strconv.Itoa(i + 1)}
-		for _, cell := range row {
-			if day, ok := cell.(time.Time); ok {
-				cell = datefmt.Date(day)
-			}
-			cells = append(cells, sentence("%s", cell))
-		}
-		out.Rows = append(out.Rows, cells)
-	}
-
-	return out
-}
-
-// statisticsColumns returns text columns that share the free width, followed by centred columns of the given width.
-func statisticsColumns(texts []string, numberWidth float64, numbers ...string) (out []decree30.Column) {
-	const tableWidth = 149 // millimetres, without the row number
-	for _, title := range texts {
-		out = append(out, decree30.Column{Title: title, Width: (tableWidth - numberWidth*float64(len(numbers))) / float64(len(texts))})
-	}
-	for _, title := range numbers {
-		out = append(out, decree30.Column{Title: title, Width: numberWidth, Center: true})
-	}
-	return out
-}
-
-// noFigures says that there is nothing of a kind. Other meetings of the office may have some.
-func noFigures(what string) string { return "Trong phạm vi thống kê không có " + what + "." }
-
-var personColumnTitles = []string{"Họ và tên", "Chức vụ"}
-
-func (s Statistics) meetingSection() statisticsSection {
-	out := statisticsSection{
-		title:   "Số phiên họp và thời gian họp",
-		sheet:   "Phiên họp",
-		summary: []string{noFigures("phiên họp nào đã bế mạc")},
-		method: "phiên họp được tính vào ngày kết thúc buổi họp cuối cùng. Thời gian họp tính từ lúc khai mạc đến lúc kết thúc từng buổi trên hệ thống, trừ giờ giải lao đã ghi. " +
-			"Dấu “–”: có buổi ngắn hơn 5 phút hoặc dài hơn 12 giờ, nên coi là không ghi được thời gian.",
-		columns: statisticsColumns([]string{"Phiên họp"}, 24, "Ngày kết thúc", "Số buổi", "Thời gian (phút)"),
-	}
-	if t := s.Total; t.Meetings > 0 {
-		out.summary[0] = sentence("Đã tổ chức %s phiên họp với %s buổi họp.", t.Meetings, t.Sittings)
-		if n := t.TimedMeetings; n > 0 {
-			out.summary[0] += sentence(
-				" Tổng thời gian họp là %s, bình quân %s mỗi phiên.",
-				formatMinutes(t.Minutes),
-				formatMinutes((t.Minutes+n/2)/n),
-			)
-		}
-
-		if untimed := t.Meetings - t.TimedMeetings; untimed > 0 {
-			out.summary[0] += sentence(" Không tính thời gian của %s phiên họp không ghi được thời gian.", untimed)
-		}
-	}
-
-	if s.Cancelled > 0 {
-		out.summary = append(out.summary, sentence("Có %s phiên họp dự kiến trong kỳ đã bị hủy.", s.Cancelled))
-	}
-
-	for _, m := range s.Meetings {
-		out.rows = append(out.rows, []any{cmp.Or(m.Title, "Phiên họp có thành phần hạn chế"), m.Ended.In(s.Office.Zone), m.Sittings,
-			ifKnown(m.TimedMeetings > 0, m.Minutes)})
-	}
-
-	return out
-}
-
-func (s Statistics) attendanceSection() statisticsSection {
-	out := statisticsSection{
-		title:   "Thành viên dự họp",
-		sheet:   "Dự họp",
-		summary: []string{noFigures("số liệu về thành viên dự họp")},
-		method: "theo danh sách điểm danh của từng buổi. Có mặt là dự ít nhất một phần buổi họp, kể cả qua điện thoại; số buổi đến muộn nằm trong số buổi có mặt. " +
-			"Đến muộn là đến sau cả giờ mời họp và giờ khai mạc. Thành viên cử người dự thay được tính là vắng. Vắng khác là vắng không ghi lý do. " +
-			"Buổi mà thành viên chưa được điểm danh không tính là có mặt hay vắng, " +
-			"trừ khi biên bản do hệ thống lập đã được ban hành và buổi đó có quá nửa số thành viên dự (khi đó tính là vắng). " +
-			"Dấu “–”: chưa được điểm danh buổi nào.",
-		columns: statisticsColumns(
-			personColumnTitles, 13, "Số buổi", "Có mặt", "Đến muộn", "Vắng có lý do", "Vắng khác", "Chưa điểm danh",
-			"Tỷ lệ có mặt",
-		),
-	}
-
-	out.columns[len(out.columns)-1].Width = 16
-	late, excused := 0, 0
-	for _, p := range s.People {
-		if p.Sittings+p.Unrecorded > 0 {
-			late += p.Late
-			excused += p.Excused
-			out.rows = append(out.rows,
-				[]any{p.Name, p.Position, p.Sittings + p.Unrecorded, p.Attended, p.Late, p.Excused, p.OtherAbsences(),
-					p.Unrecorded, shareCell(p.Attendance())},
-			)
-		}
-	}
-
-	switch t := s.Total; {
-	case t.Attendance().IsKnown():
-		out.summary[0] = sentence("Thành viên có mặt %s/%s lượt (%s)", t.Attended, t.Expected, percentOf(t.Attended, t.Expected)) +
-			includingCount(late, "lượt đến muộn") + "."
-		if absent := t.Expected - t.Attended; absent > 0 {
-			out.summary[0] += sentence(" Vắng %s lượt", absent) + includingCount(excused, "lượt có lý do") + "."
-		}
-		if t.Unrecorded > 0 {
-			out.summary[0] += sentence(" Không tính %s lượt chưa điểm danh.", t.Unrecorded)
-		}
-	case t.Unrecorded > 0:
-		out.summary[0] = sentence(
-			"Không tính được tỷ lệ có mặt, vì %s/%s lượt thành viên chưa được điểm danh.",
-			t.Unrecorded,
-			t.Unrecorded+t.Expected,
-		)
-	}
-
-	return out
 }
 
 // includingCount returns the clause "of which n …", or "" if n is 0.
@@ -297,215 +558,31 @@ func includingCount(n int, what string) string {
 	return sentence(", trong đó %s %s", n, what)
 }
 
-func (s Statistics) speechSection() statisticsSection {
-	out := statisticsSection{
-		title:   "Phát biểu",
-		sheet:   "Phát biểu",
-		summary: []string{noFigures("lượt phát biểu nào được ghi nhận")},
-		method:  "chỉ tính các lượt được mời phát biểu trên hệ thống, từ lúc được mời đến lúc lượt đó được kết thúc trên hệ thống. Thời gian làm tròn đến phút.",
-		columns: statisticsColumns(personColumnTitles, 24, "Số lượt", "Thời gian (phút)"),
-	}
-
-	speeches, seconds := 0, 0
-	for _, p := range s.People {
-		if p.Speeches > 0 {
-			speeches += p.Speeches
-			seconds += p.SpeakingSeconds
-			out.rows = append(out.rows, []any{p.Name, p.Position, p.Speeches, (p.SpeakingSeconds + 30) / 60})
-		}
-	}
-
-	if speeches > 0 {
-		total := formatMinutes((seconds + 30) / 60)
-		if seconds < 30 {
-			total = "dưới 1 phút"
-		}
-		out.summary[0] = sentence("Hệ thống ghi nhận %s lượt phát biểu của %s người, tổng thời gian %s.", speeches, len(out.rows), total)
-		if silent := s.Total.Meetings - s.Total.MeetingsWithSpeeches; silent > 0 {
-			out.summary[0] += sentence(" Có %s phiên họp không ghi nhận phát biểu trên hệ thống.", silent)
-		}
-	}
-
-	return out
+// counted is a number of things.
+type counted struct {
+	n    int
+	what string
 }
 
-// voteSummary words the counts of votes, whose noun is what. The remark follows them, if there are any.
-func voteSummary(c protocol.VoteCounts, what, remark string) (out []string) {
+// countedParts lists the things of which there are any, or returns "".
+func countedParts(all ...counted) string {
 	var parts []string
-	for i, n := range []int{c.Passed, c.NotPassed, c.NonBinding} {
-		if n > 0 {
-			parts = append(parts, sentence(
-				"%s %s",
-				n,
-				[]string{"được thông qua", "không được thông qua hoặc chưa đủ điều kiện quyết định", "chỉ để tham khảo"}[i],
-			))
+	for _, c := range all {
+		if c.n > 0 {
+			parts = append(parts, sentence("%s %s", c.n, c.what))
 		}
 	}
-
-	if len(parts) > 0 {
-		out = append(out, sentence("Có %s %s công khai đã công bố kết quả, trong đó %s.", c.Open(), what, strings.Join(parts, "; ")))
-	}
-
-	if c.Secret > 0 {
-		out = append(out, sentence(
-			"Có %s %s bằng phiếu kín đã công bố kết quả; báo cáo này không thống kê kết quả và người bỏ phiếu.",
-			c.Secret,
-			what,
-		))
-	}
-
-	if len(out) == 0 {
-		return []string{noFigures(what + " nào đã công bố kết quả")}
-	}
-
-	out[len(out)-1] += remark
-	return out
+	return joinWithAnd(parts)
 }
 
-func (s Statistics) ballotRows(counts func(protocol.PersonFigures) protocol.BallotCounts) (rows [][]any) {
-	for _, p := range s.People {
-		if c := counts(p); c.Total() > 0 {
-			rows = append(rows, []any{p.Name, p.Position, c.For, c.Against, c.Other, c.NotCast})
-		}
+// joinWithAnd returns "a, b và c".
+func joinWithAnd(parts []string) string {
+	last := len(parts) - 1
+	if last < 1 {
+		return strings.Join(parts, "")
 	}
-	return rows
+	return strings.Join(parts[:last], ", ") + " và " + parts[last]
 }
 
-func (s Statistics) voteSection() statisticsSection {
-	const repeats = " Vấn đề được đưa ra lại trong cùng một nội dung họp chỉ tính lần cuối; bầu cử tính từng vòng."
-	return statisticsSection{
-		title:   "Biểu quyết tại phiên họp",
-		sheet:   "Biểu quyết",
-		summary: voteSummary(s.Votes, "cuộc biểu quyết", repeats),
-		method: "bảng chỉ gồm các cuộc biểu quyết tán thành hoặc không tán thành có ghi tên từng người trên hệ thống. " +
-			"Lựa chọn khác gồm không biểu quyết, phiếu trắng và ý kiến khác. Không gửi phiếu gồm cả trường hợp vắng mặt.",
-		columns: statisticsColumns(personColumnTitles, 17, "Tán thành", "Không tán thành", "Lựa chọn khác", "Không gửi phiếu"),
-		rows:    s.ballotRows(func(p protocol.PersonFigures) protocol.BallotCounts { return p.Votes }),
-	}
-}
-
-func (s Statistics) opinionSection() statisticsSection {
-	return statisticsSection{
-		title:   "Lấy ý kiến bằng văn bản",
-		sheet:   "Lấy ý kiến",
-		summary: voteSummary(s.Opinions, "vấn đề lấy ý kiến", ""),
-		method: "mỗi câu hỏi là một vấn đề. Bảng chỉ gồm các câu hỏi đồng ý hoặc không đồng ý có ghi tên từng người trên hệ thống. " +
-			"Không tính người đã thôi tham gia mà chưa trả lời.",
-		columns: statisticsColumns(personColumnTitles, 17, "Đồng ý", "Không đồng ý", "Ý kiến khác", "Không trả lời"),
-		rows:    s.ballotRows(func(p protocol.PersonFigures) protocol.BallotCounts { return p.Opinions }),
-	}
-}
-
-func (s Statistics) pollSection() statisticsSection {
-	out := statisticsSection{
-		title:   "Các đợt lấy ý kiến",
-		sheet:   "Đợt lấy ý kiến",
-		summary: []string{noFigures("đợt lấy ý kiến nào đã kết thúc")},
-		method:  "chỉ tính các phiếu trả lời trước khi kết thúc đợt lấy ý kiến.",
-		columns: statisticsColumns([]string{"Nội dung"}, 24, "Ngày kết thúc", "Số phiếu gửi", "Số phiếu trả lời"),
-	}
-
-	for _, p := range s.Polls {
-		out.summary[0] = sentence("Có %s đợt lấy ý kiến đã kết thúc.", len(s.Polls))
-		out.rows = append(out.rows, []any{
-			p.Title,
-			p.Ended.In(s.Office.Zone),
-			ifKnown(p.Asked > 0, p.Asked),
-			ifKnown(p.Asked > 0, p.Answered),
-		})
-	}
-
-	return out
-}
-
-func unitLabel(u protocol.UnitFigures) string {
-	if u.Unit == "" {
-		return "Chưa ghi đơn vị"
-	}
-	return u.Unit
-}
-
-func (s Statistics) documentSection() statisticsSection {
-	out := statisticsSection{
-		title:   "Tài liệu họp",
-		sheet:   "Tài liệu",
-		summary: []string{noFigures("tài liệu họp nào")},
-		method: sentence(
-			"tài liệu muộn là tài liệu có bản đầu tiên được đưa vào chương trình họp trên hệ thống sau thời hạn %s ngày làm việc trước ngày khai mạc "+
-				"(%s ngày làm việc đối với phiên họp đột xuất, bất thường); đây không phải là ngày đơn vị gửi tài liệu cho văn phòng. Không tính tài liệu bổ sung sau khi bế mạc.",
-			meeting.RegularDocumentLeadDays,
-			meeting.ExtraordinaryDocumentLeadDays,
-		),
-		columns: statisticsColumns([]string{"Đơn vị chuẩn bị nội dung"}, 24, "Số tài liệu", "Tài liệu muộn", "Tỷ lệ muộn"),
-	}
-	if u := s.UnitTotal; u.Documents > 0 {
-		out.summary = []string{
-			sentence(
-				"Có %s tài liệu với %s trang; %s tài liệu được đưa vào chương trình họp muộn (%s).",
-				u.Documents,
-				s.Total.Pages,
-				u.LateDocuments,
-				percentOf(u.LateDocuments, u.Documents),
-			),
-			sentence(
-				"Ước tính không phải in %s trang. Số này bằng số trang bản mới nhất của từng tài liệu nhân với số người dự họp được xem tài liệu đó, "+
-					"với giả định mỗi người cần một bản in; hệ thống không biết số trang thực tế đã in. "+
-					"Không tính phiên họp có từ một nửa số lượt thành viên trở lên chưa được điểm danh.",
-				s.Total.PagesNotPrinted,
-			),
-		}
-		if s.Total.PagesNotPrinted == 0 {
-			out.summary[1] = "Không ước tính được số trang không phải in, vì các phiên họp có tài liệu chưa điểm danh đủ."
-		}
-	}
-
-	for _, u := range s.Units {
-		if u.Documents > 0 {
-			out.rows = append(out.rows, []any{unitLabel(u), u.Documents, u.LateDocuments, percentOf(u.LateDocuments, u.Documents)})
-		}
-	}
-
-	return out
-}
-
-func (s Statistics) taskSection() statisticsSection {
-	out := statisticsSection{
-		title:   "Nhiệm vụ được giao",
-		sheet:   "Nhiệm vụ",
-		summary: []string{noFigures("nhiệm vụ nào được ghi nhận")},
-		method: "tình trạng tại thời điểm lấy số liệu, theo hạn hiện hành (kể cả hạn đã được gia hạn). Hoàn thành là đã được người giao xác nhận; " +
-			"ngày hoàn thành là ngày báo cáo hoàn thành, hoặc ngày xác nhận nếu không có báo cáo. " +
-			"Tỷ lệ đúng hạn chỉ tính các nhiệm vụ có hạn đã hoàn thành hoặc đã quá hạn; dấu “–” là chưa có nhiệm vụ nào như vậy. " +
-			"Không tính nhiệm vụ đã thu hồi và các phần việc tách ra từ một nhiệm vụ khác.",
-		columns: statisticsColumns([]string{"Đơn vị của người chủ trì"}, 16, "Được giao", "Hoàn thành đúng hạn", "Hoàn thành muộn",
-			"Hoàn thành, không có hạn", "Chưa xác nhận, quá hạn", "Chưa xác nhận, không quá hạn", "Tỷ lệ đúng hạn"),
-	}
-	if u := s.UnitTotal; u.Tasks() > 0 {
-		out.summary[0] = sentence("Có %s nhiệm vụ được giao: %s đã hoàn thành%s; %s chưa được xác nhận hoàn thành%s.",
-			u.Tasks(), u.TasksOnTime+u.TasksLate+u.TasksUndated, includingCount(u.TasksLate, "hoàn thành muộn"),
-			u.TasksOverdue+u.TasksOpen, includingCount(u.TasksOverdue, "quá hạn"))
-
-		rate := "Chưa tính tỷ lệ đúng hạn, vì chưa có nhiệm vụ có hạn nào đã hoàn thành hoặc quá hạn."
-		if due := u.OnTime(); due.IsKnown() {
-			rate = sentence(
-				"Trong %s nhiệm vụ có hạn đã hoàn thành hoặc quá hạn, có %s hoàn thành đúng hạn (%s).",
-				due.Whole,
-				due.Part,
-				shareCell(due),
-			)
-		}
-
-		out.summary = append(out.summary, rate)
-	}
-
-	for _, u := range s.Units {
-		if u.Tasks() > 0 {
-			out.rows = append(out.rows,
-				[]any{unitLabel(u), u.Tasks(), u.TasksOnTime, u.TasksLate, u.TasksUndated, u.TasksOverdue, u.TasksOpen,
-					shareCell(u.OnTime())},
-			)
-		}
-	}
-
-	return out
-}
+// joinSentences joins two sentences, each of which may be empty.
+func joinSentences(first, second string) string { return strings.TrimSpace(first + " " + second) }
