@@ -24,6 +24,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/protocol"
 )
 
 // openForm shows the form whose fields and Save function build sets up.
@@ -159,10 +160,7 @@ func openOwnTextForm(env shell.Env, meetingID string, file session.UploadFile) {
 	})
 }
 
-// statisticsSubject is in Vietnamese, like the document.
-const statisticsSubject = "Thống kê hoạt động họp"
-
-// addStatistics asks for the period of a statistics report, and proposes the year so far.
+// addStatistics asks for the period of a statistics report, and proposes the month whose end is nearest.
 func addStatistics(env shell.Env, meetingID string) {
 	now := env.Agenda.Meeting(meetingID).Now.Local()
 	ref := meeting.OfficialRef{Type: official.Report, Key: uuid.NewString()}
@@ -176,11 +174,13 @@ func addStatistics(env shell.Env, meetingID string) {
 			}
 		}
 
-		from, first := addDate("issuing.statistics_from", now.AddDate(0, 0, 1-now.YearDay()))
-		until, last := addDate("issuing.statistics_until", now)
+		month := now.AddDate(0, 0, -15)
+		month = month.AddDate(0, 0, 1-month.Day())
+		from, first := addDate("issuing.statistics_from", month)
+		until, last := addDate("issuing.statistics_until", month.AddDate(0, 1, -1))
 		f.Save = func() error {
 			period := org.Period{From: min(first(), last()), Until: max(first(), last())}
-			addDocument(env, f, meetingID, ref, official.Settings{Subject: statisticsSubject, Statistics: period}, nil)
+			addDocument(env, f, meetingID, ref, official.Settings{Subject: protocol.StatisticsSubject, Statistics: period}, nil)
 			return nil
 		}
 

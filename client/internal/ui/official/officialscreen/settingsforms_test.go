@@ -57,7 +57,7 @@ func TestSecretaryAddsConfiguresAndRemovesADocument(t *testing.T) {
 		press(w, "issuer.issuer", "common.save")
 
 		all := r.State().Official
-		if len(all) != 1 || all[0].Settings.Statistics.From != "2026-01-01" || all[0].Settings.Issuing.Symbol != "BC-UBND" {
+		if len(all) != 1 || all[0].Settings.Statistics.From != "2026-11-01" || all[0].Settings.Issuing.Symbol != "BC-UBND" {
 			r.T.Fatalf("documents: %+v", all)
 		}
 

@@ -20,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
 )
 
 // Window widths at 100 % scale.
@@ -336,6 +337,10 @@ func (t *tab) listActions() (out []widget.MenuItem) {
 		Label: i18n.T("issuing.add_file"),
 		Run:   func() { addOwnText(t.Env, t.meetingID) },
 	})
+	if !protocol.GetsOfficeStatistics(t.Device.SessionView().Me) {
+		return out
+	}
+
 	return append(out, widget.MenuItem{
 		Icon:  icons.ChartColumn,
 		Label: i18n.T("issuing.add_statistics"),
