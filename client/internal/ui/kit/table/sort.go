@@ -79,6 +79,9 @@ func (t *Table) sortBy(column int) {
 	}
 
 	t.SetRows(t.givenRows)
+	if t.OnSorted != nil {
+		t.OnSorted()
+	}
 }
 
 // DateCell returns a cell with the local date of t, which is empty for the zero time.

@@ -106,6 +106,8 @@ type Table struct {
 	Menu func(ids []string) []widget.MenuItem
 	// IsSortable lets a press on a column's title sort the rows: ascending, descending, and then as they were given.
 	IsSortable bool
+	// OnSorted, if set, is called after such a press.
+	OnSorted func()
 
 	order     order
 	givenRows []Row // in the order of SetRows

@@ -35,17 +35,3 @@ func TestSharesSortByValue(t *testing.T) {
 		t.Errorf("keys %q", keys)
 	}
 }
-
-func TestLongPeriodHasAColumnForEachYear(t *testing.T) {
-	var months []protocol.MonthFigures
-	for i := range 30 {
-		months = append(months, protocol.MonthFigures{
-			Month:          fmt.Sprintf("%d-%02d", 2024+i/12, i%12+1),
-			MeetingFigures: protocol.MeetingFigures{Meetings: 1},
-		})
-	}
-
-	if _, columns := meetingColumns(months); fmt.Sprint(columns) != "[{2024 12} {2025 12} {2026 6}]" {
-		t.Errorf("columns %v", columns)
-	}
-}

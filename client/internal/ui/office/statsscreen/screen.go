@@ -1,5 +1,5 @@
-// Package statsscreen is the screen on which chairs, secretaries and the office's leaders see statistics as charts and
-// tables, and save them as a workbook or a report. It also starts the export of the whole office. Screen is the main type.
+// Package statsscreen is the screen on which chairs, secretaries and the office's leaders see statistics as tables, each with
+// a chart, and save them as a workbook or a report. It also starts the export of the whole office. Screen is the main type.
 package statsscreen
 
 import (
@@ -53,6 +53,10 @@ type model struct {
 	revision  int // of figures
 	saveErr   error
 	isSaving  bool
+
+	measure      *measure // nil for the first one
+	showsAllBars bool
+	sortings     int // counts the changes of a table's order, which the chart follows
 }
 
 // newScreen creates the screen, which starts with the current year.
@@ -61,6 +65,10 @@ func newScreen(env shell.Env) *Screen {
 	for range tabs {
 		t := table.New(table.Column{})
 		t.IsSortable = true
+		t.OnSorted = func() {
+			s.sortings++
+			s.host.Refresh()
+		}
 		t.SetParentScroll(s.scroll)
 		s.tables = append(s.tables, t)
 	}
@@ -150,8 +158,7 @@ func (s *Screen) build(isWide bool) fyne.CanvasObject {
 	default:
 		objects = append(objects,
 			tiles(f, isWide),
-			charts(f, isWide),
-			s.tablePanel(f),
+			s.tablePanel(f, isWide),
 			widget.NewText(exclusions(f), widget.StyleSecondary),
 		)
 	}
@@ -178,27 +185,44 @@ func (s *Screen) lastYearButton() *widget.Button {
 	})
 }
 
-func (s *Screen) tablePanel(f *protocol.Statistics) fyne.CanvasObject {
+// tablePanel returns the tabs, and the chosen table below its chart.
+func (s *Screen) tablePanel(f *protocol.Statistics, isWide bool) fyne.CanvasObject {
 	var labels []string
 	for _, t := range tabs {
 		labels = append(labels, i18n.T(t.titleKey))
 	}
 
-	var body fyne.CanvasObject = s.tables[s.tab]
-	if notes := tabs[s.tab].fill(s.tables[s.tab], f); len(s.tables[s.tab].Rows()) == 0 {
-		body = widget.WithPadding(theme.Gap, theme.Gap, widget.NewText(i18n.T("stats.none"), widget.StyleSecondary))
-	} else if len(notes) > 0 {
-		note := widget.NewText(i18n.JoinWithDots(notes...), widget.StyleSecondary)
-		body = widget.Column(0, widget.WithPadding(theme.Gap, 4, note), body)
+	column := widget.Column(0, widget.NewTabs(labels, s.tab, func(i int) {
+		s.tab = i
+		s.measure = nil
+		s.showsAllBars = false
+		s.host.Refresh()
+	}))
+
+	rows := tabs[s.tab].rows(f)
+	if len(rows) == 0 {
+		column.Add(widget.WithPadding(theme.Gap, theme.Gap, widget.NewText(i18n.T("stats.none"), widget.StyleSecondary)))
+		return widget.NewTightPanel(column)
 	}
 
-	return widget.NewTightPanel(widget.Column(0, widget.NewTabs(labels, s.tab, func(i int) {
-		s.tab = i
-		s.host.Refresh()
-	}), body))
+	notes := tabs[s.tab].fill(s.tables[s.tab], rows)
+	if chart := s.chart(rows, isWide); chart != nil {
+		column.Add(chart)
+	}
+	if len(notes) > 0 {
+		column.Add(widget.WithPadding(theme.Gap, 4, widget.NewText(i18n.JoinWithDots(notes...), widget.StyleSecondary)))
+	}
+
+	column.Add(s.tables[s.tab])
+	return widget.NewTightPanel(column)
 }
 
+// exportButton offers the report only to those who get the figures of the whole office.
 func (s *Screen) exportButton() (export *widget.Button) {
+	if !protocol.GetsOfficeStatistics(s.me) {
+		return widget.NewButton(i18n.T("stats.xlsx"), widget.ButtonTinted, func() { s.save("xlsx") }).WithIcon(icons.Download)
+	}
+
 	export = widget.NewButton(i18n.T("stats.export"), widget.ButtonTinted, func() {
 		input.Menu{
 			Options:  input.MenuLabels(i18n.T("stats.xlsx"), i18n.T("stats.pdf"), i18n.T("stats.docx")),

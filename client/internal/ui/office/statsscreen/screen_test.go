@@ -230,11 +230,13 @@ func TestOfficeExportWaitsForTheSecondPerson(t *testing.T) {
 	})
 }
 
-func TestChairIsNotOfferedTheExportOfTheOffice(t *testing.T) {
+func TestChairIsNotOfferedTheReportOrExportOfTheOffice(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		holdMeetingWithoutRollCall(r)
 		w := r.Open(apptest.Chair)
 		w.OpenPlace(shell.PlaceStatistics)
+		w.ExpectText(i18n.T("stats.xlsx"))
+		w.ExpectNoText(i18n.T("stats.export"))
 		w.Tap(i18n.T("common.more_actions"))
 		w.ExpectText(i18n.T("stats.method"))
 		w.ExpectNoText(i18n.T("export.whole_office"), i18n.T("office_export.review"))
@@ -266,8 +268,9 @@ func busyYear() protocol.Statistics {
 			MeetingFigures: protocol.MeetingFigures{Expected: 1, Attended: 1, Unrecorded: 5},
 		},
 		{
-			Title: "Phiên họp thường kỳ Ủy ban nhân dân thành phố tháng 11 năm 2026",
-			Ended: ended,
+			Title:     "Phiên họp thường kỳ Ủy ban nhân dân thành phố tháng 11 năm 2026",
+			Ended:     ended,
+			Headcount: 48,
 			MeetingFigures: protocol.MeetingFigures{
 				Minutes:              185,
 				TimedMeetings:        1,
@@ -283,6 +286,13 @@ func busyYear() protocol.Statistics {
 		Ended:     ended,
 		Replies:   protocol.Replies{Asked: 6, Answered: 5},
 		Questions: protocol.VoteCounts{Passed: 2},
+		Answers:   protocol.BallotCounts{For: 8, Against: 1, Other: 1, NotCast: 2},
+	}, {
+		Title:     "Dự thảo Quyết định ban hành Quy định về quản lý, sử dụng và khai thác tài sản kết cấu hạ tầng chợ do Nhà nước đầu tư",
+		Ended:     ended,
+		Replies:   protocol.Replies{Asked: 6, Answered: 6},
+		Questions: protocol.VoteCounts{NotPassed: 1},
+		Answers:   protocol.BallotCounts{For: 2, Against: 4},
 	}}
 
 	for i, p := range [][2]string{{"Đỗ Khắc Tường", "Chủ tịch UBND thành phố"}, {"Lưu Thị Hoài Ngân", "Phó Chủ tịch Thường trực"},
@@ -319,8 +329,9 @@ func TestTablesOfABusyYear(t *testing.T) {
 		for key, texts := range map[string][]string{
 			"stats.by_member":  {"184.300", "Trịnh Công Thước", "45/46"},
 			"stats.by_meeting": {"giải ngân vốn đầu tư công", "5/6"},
-			"stats.by_poll":    {"Dự thảo Kế hoạch cải cách hành chính năm 2027", "5/6"},
-			"stats.by_unit":    {"Sở Nông nghiệp và Môi trường"},
+			"stats.by_poll":    {"Dự thảo Kế hoạch cải cách hành chính năm 2027", "5/6", "8 · 1 · 1 · 2"},
+			"stats.by_unit":    {"Sở Nông nghiệp và Môi trường", "13 · 3 · 1"},
+			"stats.by_month":   {"12/2026"},
 		} {
 			openTable := func() {
 				w.OpenPlace(shell.PlaceStatistics)
@@ -331,5 +342,49 @@ func TestTablesOfABusyYear(t *testing.T) {
 			openTable()
 			w.ExpectText(texts...)
 		}
+	})
+}
+
+const longName = "Công Tằng Tôn Nữ Nguyễn Thị Hoàng Bảo Ngọc Phương Anh"
+
+// council returns the figures of a body with 60 members. The last one attended least.
+func council() protocol.Statistics {
+	f := busyYear()
+	f.People = nil
+	for i := range 60 {
+		f.People = append(f.People, protocol.PersonFigures{
+			Name:     fmt.Sprint("Nguyễn Văn Hùng ", i+1),
+			Position: "Đại biểu Hội đồng nhân dân",
+			Sittings: 70,
+			Attended: 68 - i,
+			Excused:  i / 2,
+			Replies:  protocol.Replies{Asked: 21, Answered: 21 - i%7},
+		})
+	}
+
+	f.People[1].Name = longName
+	return f
+}
+
+func TestChartFollowsTheTable(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.Intercept(protocol.GetStatistics, apptest.Reply(http.StatusOK, council()))
+		w := open(r, apptest.Mouse, apptest.Size(1366, 768))
+		const first, last = "68 · 0 · 2", "9 · 29 · 32"
+		w.ExpectText(first, longName)
+		w.ExpectNoText(last)
+
+		w.Tap(i18n.T("stats.replies"))
+		w.ExpectText("13 · 27 · 30")
+		w.ExpectNoText(first)
+
+		w.Tap(i18n.T("stats.all_bars", 60))
+		w.ExpectText(first, last)
+
+		pick(w, i18n.T("stats.chart_attendance"), i18n.T("stats.chart_replies"))
+		w.ExpectText("15 · 6", i18n.T("stats.unanswered"))
+		w.ExpectNoText(first)
+
+		w.CheckLayouts("statistics-council", func() { w.OpenPlace(shell.PlaceStatistics) })
 	})
 }
