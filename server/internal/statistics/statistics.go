@@ -61,9 +61,10 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 	})
 	slices.SortStableFunc(list, func(a, b protocol.MeetingSummary) int { return a.Since.Compare(b.Since) })
 
-	names := room.Org
+	names := room.Org.On(q.Until)
 	total := newSum(q, names, room.DaysOff, s.registry.Now())
 	total.out.WholeOffice = isWholeOffice
+	total.respell = room.RespellName
 
 	for _, m := range list {
 		if err := s.addIfInPeriod(ctx, total, m); err != nil {

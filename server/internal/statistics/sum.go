@@ -8,6 +8,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
@@ -20,6 +21,7 @@ const monthLayout = "2006-01"
 type sum struct {
 	out      protocol.Statistics
 	calendar workday.Calendar
+	respell  func(person roster.PersonID, name string) string
 	names    org.State // the only source of the names of units and bodies
 	bodies   map[org.BodyID]*protocol.BodyFigures
 	people   map[meeting.PersonID]*personFigures
@@ -33,6 +35,7 @@ func newSum(q protocol.StatisticsQuery, names org.State, calendar workday.Calend
 		out:      protocol.Statistics{StatisticsQuery: q, At: now.UTC().Truncate(time.Second)},
 		calendar: calendar,
 		names:    names,
+		respell:  roster.State{}.RespellName,
 		bodies:   map[org.BodyID]*protocol.BodyFigures{},
 		people:   map[meeting.PersonID]*personFigures{},
 		units:    map[string]*protocol.UnitFigures{},
@@ -168,6 +171,11 @@ func (s *sum) finish() protocol.Statistics {
 	slices.SortFunc(s.out.Units, func(a, b protocol.UnitFigures) int {
 		return cmp.Or(cmp.Compare(sortKeys[a.Unit], sortKeys[b.Unit]), cmp.Compare(a.Unit, b.Unit))
 	})
+
+	for id, p := range s.people {
+		p.Name = s.respell(id, p.Name)
+	}
+
 	people := slices.Collect(maps.Values(s.people))
 	text.SortPeople(people, func(p *personFigures) (int, string, string) { return p.Order, p.Name, p.Person })
 

@@ -175,6 +175,8 @@ var routeCases = []routeCase{
 	route(protocol.ChangeOrg, "U1 U3", allowAdminsOnly).withBody("{}"),
 	route(protocol.ExportOrg, "U8", allowAdminsOnly),
 	route(protocol.PreviewOrgImport, "U9", allowAdminsOnly).withBody("no workbook"),
+	route(protocol.ListHoldings, "U18", allowAdminsOnly),
+	route(protocol.HandOver, "U18", allowAdminsOnly).withBody("{}"),
 	route(protocol.LockAccount, "U4", allowAdminsOnly).withBody("{}"),
 	route(protocol.ListUnitMeetings, "U10", allowIfBoth(allowAnySignedIn, denyAsNotFound)), // no unit exists
 	route(protocol.ListBindings, "U13", allowAnySignedIn),

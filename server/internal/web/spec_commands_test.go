@@ -122,6 +122,7 @@ var specExampleSetupsByCommandKind = map[string]struct {
 }{
 	"meeting.create":            {personOffice, "nothing", nil},
 	"meeting.take_over":         {"p-dung", "documents", nil},
+	"terms.apply":               {personOffice, "open", nil},
 	"meeting.discard":           {personOffice, "documents", nil},
 	"meeting.reopen":            {personOffice, "open", []string{`p-an {"kind":"meeting.close"}`}},
 	"guest.readmit":             {personOffice, "open", reopenWithGuestSteps},

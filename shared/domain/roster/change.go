@@ -179,7 +179,7 @@ func (c SetPerson) decide(s State, a Actor) ([]Event, error) {
 		return nil, err
 	}
 
-	return slices.Concat(renamed, []Event{PersonSet{p.WithoutPosition()}}, placed), nil
+	return slices.Concat([]Event{PersonSet{p.WithoutPosition()}}, renamed, placed), nil
 }
 
 // Normalize validates the person and returns their stored form. The error is a *Refusal.

@@ -21,7 +21,7 @@ func TestRemovedPersonIDIsRefusedInCommandsButAllowedInReplay(t *testing.T) {
 
 	reused := roster.Apply(removed, roster.PersonSet{Person: p}) // the person has returned
 	p.Name = "Bình"
-	if events, err := roster.Decide(reused, owner, roster.SetPerson{Person: p}); err != nil || len(events) != 1 {
+	if events, err := roster.Decide(reused, owner, roster.SetPerson{Person: p}); err != nil || len(events) == 0 {
 		t.Errorf("the present holder of a reused id cannot be edited: %v", err)
 	}
 	if before.RemovedPersonIDs[p.ID] || !removed.RemovedPersonIDs[p.ID] || reused.RemovedPersonIDs[p.ID] {

@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/domain/org"
 )
 
-// PersonRenamed is the event that replaces the list of a person's former names. A PersonSet with the new name follows it.
+// PersonRenamed is the event that replaces the list of a person's former names. It follows the PersonSet with the new name.
 type PersonRenamed struct {
 	Person      PersonID        `json:"person"`
 	FormerNames org.FormerNames `json:"former_names,omitempty"`

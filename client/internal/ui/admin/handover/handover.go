@@ -73,8 +73,10 @@ func openForm(env shell.Env, host *pane.Host, from roster.Holder, all protocol.H
 	}
 
 	leavesKey := "handover.person_leaves"
+	helpKey := "handover.person_leaves_help"
 	if from.Unit != "" {
 		leavesKey = "handover.unit_leaves"
+		helpKey = "handover.unit_leaves_help"
 	}
 
 	p.successor = p.newSuccessorField()
@@ -89,7 +91,7 @@ func openForm(env shell.Env, host *pane.Host, from roster.Holder, all protocol.H
 		p.successor.Field,
 		p.firstDay.Field,
 		widget.NewWrappingRow(0, p.leaves.Buttons[0]),
-		section.Note(i18n.T(leavesKey + "_help")),
+		section.Note(i18n.T(helpKey)),
 	}
 	p.form.Open(i18n.T("handover.title"), i18n.T("handover.title"), append(objects, p.buildHoldings()...)...)
 }
