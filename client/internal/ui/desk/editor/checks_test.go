@@ -79,7 +79,7 @@ func TestGuestWithoutFormOfAddressLeadsToTheStaffList(t *testing.T) {
 
 		w := r.OpenDesk(agendascreen.TabInvitation, apptest.Mouse)
 		w.Tap(i18n.N("desk.lacking_honorific", 1))
-		apptest.ExpectEqual(r, "the name in the form", w.Field(i18n.T("desk.person_name")).Text(), "Châu Bảo Toàn")
+		w.ExpectText("Châu Bảo Toàn", i18n.T("renaming.title"))
 		w.ExpectNoText(help)
 
 		w = r.Open(apptest.Reporter, apptest.Mouse) // she may not edit the staff list
