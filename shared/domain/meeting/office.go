@@ -38,6 +38,7 @@ func (p Participant) WithDetailsOf(r roster.Person) Participant {
 func (p Participant) withRosterEntry(r roster.Person) Participant {
 	p.Name = r.Name
 	p.Order = r.Order
+	p.Sector = sectorOf(r)
 	p.Honorific = r.Honorific
 	p.Position = r.Position
 	p.Unit = r.Unit

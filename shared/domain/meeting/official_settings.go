@@ -197,7 +197,7 @@ func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date)
 		}
 	}
 
-	out.Recipients = slices.DeleteFunc(slices.Clone(out.Recipients), func(r org.Recipient) bool { return room.RemovedPersonIDs[r.Person] })
+	out.Recipients = slices.DeleteFunc(slices.Clone(out.Recipients), func(r org.Recipient) bool { return !room.HasRecipient(r) })
 	if s.RestrictedItemOf(ref) != "" {
 		out.Recipients = []org.Recipient{{Participants: true}}
 	}
@@ -210,7 +210,7 @@ func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date)
 func (s State) readersIfIssued(v OfficialVersion, room roster.State, now time.Time) []PersonID {
 	var all []PersonID
 	for _, r := range v.Issuing.Recipients {
-		all = append(all, room.Org.AccountsOf(r, org.DateOf(now))...)
+		all = append(all, room.AccountsOf(r, org.DateOf(now))...)
 		for who, p := range s.People {
 			if r.Participants && p.WholeMeetingGuest {
 				all = append(all, who)

@@ -29,8 +29,10 @@ type Participant struct {
 	Position  string           `json:"position,omitempty"`
 	Unit      string           `json:"unit,omitempty"`
 	// Order is the rank in the order of precedence; lower values come first, and 0 (no rank) last.
-	Order int    `json:"order,omitempty"`
-	Roles []Role `json:"roles,omitempty"`
+	Order int `json:"order,omitempty"`
+	// Sector decides the form of address; see AddressIn.
+	Sector roster.Sector `json:"sector,omitempty"`
+	Roles  []Role        `json:"roles,omitempty"`
 	// Member is true if the person is a voting member of the committee that holds the meeting.
 	Member bool `json:"member,omitempty"`
 	// Chairman is true for the committee's Chairman, whose vote breaks ties. The Chairman need not be the person who
@@ -264,6 +266,9 @@ func (p Participant) normalize() (Participant, error) {
 	if !p.Honorific.IsValid() {
 		return p, newRefusal(Invalid, "honorific")
 	}
+	if !p.Sector.IsValid() {
+		return p, newRefusal(Invalid, "sector")
+	}
 
 	if p.Order < 0 || p.Order > roster.MaxOrder {
 		return p, newRefusal(Invalid, "order")
@@ -322,6 +327,7 @@ func (p Participant) equal(q Participant) bool {
 		p.Position == q.Position &&
 		p.Unit == q.Unit &&
 		p.Order == q.Order &&
+		p.Sector == q.Sector &&
 		p.Member == q.Member &&
 		p.Chairman == q.Chairman &&
 		p.StandInFor == q.StandInFor &&

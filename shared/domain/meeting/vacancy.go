@@ -99,6 +99,7 @@ func (d *decision) fillVacancy(c SetParticipant) error {
 	wanted.Position = old.Position
 	wanted.Unit = old.Unit
 	wanted.Order = old.Order
+	wanted.Sector = old.Sector
 
 	if wanted.equal(old) && (old.HasRole(Chair) || old.HasRole(Secretary)) {
 		return nil // a retry

@@ -52,6 +52,7 @@ func (s State) BuildVoteRecord(item ItemID, v Voting) VoteRecord {
 				Position:  p.Position,
 				Unit:      p.Unit,
 				Order:     p.Order,
+				Sector:    p.Sector,
 			})
 		}
 	}

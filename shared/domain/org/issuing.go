@@ -15,6 +15,7 @@ const (
 	MaxCapacityLines   = 3
 	MaxRecipients      = 100
 	MaxSymbol          = 40 // runes
+	MaxIssuingPhone    = 60 // runes
 )
 
 // Letterhead is what a unit prints at the top of the documents that it issues (Decree 30/2020, annex I). A unit with a
@@ -66,10 +67,12 @@ func (l CapacityLine) String() string {
 	return authorityPrefixes[l.Authority] + strings.ToUpper(l.Title)
 }
 
-// Recipient is one entry of "Nơi nhận". Exactly one of Person, Unit, Body and Participants is set.
+// Recipient is one entry of "Nơi nhận". Exactly one of Person, Unit, Group, Body and Participants is set.
 type Recipient struct {
 	Person PersonID `json:"person,omitempty"`
 	Unit   UnitID   `json:"unit,omitempty"`
+	// Group is the ID of one of the roster's saved groups. It may have been removed since.
+	Group string `json:"group,omitempty"`
 	// Body stands for the body's members, and Participants for everybody who was invited to the meeting.
 	Body         BodyID `json:"body,omitempty"`
 	Participants bool   `json:"participants,omitempty"`
@@ -90,6 +93,16 @@ type Issuing struct {
 	Signer     PersonID       `json:"signer,omitempty"`
 	Capacity   []CapacityLine `json:"capacity,omitempty"`
 	Recipients []Recipient    `json:"recipients,omitempty"`
+	// Phone is the number that an invitation or a request for opinions tells its readers to call, or "".
+	Phone string `json:"phone,omitempty"`
+}
+
+// HasRecipient reports whether r is among the recipients, with any note.
+func (i Issuing) HasRecipient(r Recipient) bool {
+	return slices.ContainsFunc(i.Recipients, func(other Recipient) bool {
+		other.Note = r.Note
+		return other == r
+	})
 }
 
 // IssuingBody returns the body whose defaults serve the meetings of a body. The empty ID stands for the meetings without
@@ -234,7 +247,7 @@ func (s State) chairmenOfUnit(unit UnitID, day Date) (out []PersonID) {
 // Equal reports whether two values are the same.
 func (i Issuing) Equal(o Issuing) bool {
 	return i.Issuer == o.Issuer && i.Symbol == o.Symbol && i.Signer == o.Signer && slices.Equal(i.Capacity, o.Capacity) &&
-		slices.Equal(i.Recipients, o.Recipients)
+		slices.Equal(i.Recipients, o.Recipients) && i.Phone == o.Phone
 }
 
 // Normalize returns the value in its stored form, or a *Refusal. See also State.CheckIssuing.
@@ -242,6 +255,9 @@ func (i Issuing) Normalize() (Issuing, error) {
 	var ok bool
 	if i.Symbol, ok = text.CleanLine(i.Symbol, 0, MaxSymbol); !ok {
 		return i, &Refusal{"invalid", "issuing.symbol"}
+	}
+	if i.Phone, ok = text.CleanLine(i.Phone, 0, MaxIssuingPhone); !ok {
+		return i, &Refusal{"invalid", "issuing.phone"}
 	}
 	if len(i.Capacity) > MaxCapacityLines || (i.Signer == "") != (len(i.Capacity) == 0) {
 		return i, &Refusal{"invalid", "issuing.capacity"}
@@ -261,13 +277,17 @@ func (i Issuing) Normalize() (Issuing, error) {
 	}
 
 	for n, r := range i.Recipients {
-		targets := filter([]bool{r.Person != "", r.Unit != "", r.Body != "", r.Participants}, func(isSet bool) bool { return isSet })
-		if i.Recipients[n].Note, ok = text.CleanLine(r.Note, 0, MaxText); !ok || len(targets) != 1 {
+		if i.Recipients[n].Note, ok = text.CleanLine(r.Note, 0, MaxText); !ok || !r.hasOneTarget() {
 			return i, &Refusal{"invalid", "issuing.recipients"}
 		}
 	}
 
 	return i, nil
+}
+
+func (r Recipient) hasOneTarget() bool {
+	targets := []bool{r.Person != "", r.Unit != "", r.Group != "", r.Body != "", r.Participants}
+	return len(filter(targets, func(isSet bool) bool { return isSet })) == 1 && (r.Group == "" || text.ValidID(r.Group))
 }
 
 // People returns the people whom the value names. The roster checks that they exist.

@@ -162,13 +162,14 @@ func (c SetPerson) decide(s State, a Actor) ([]Event, error) {
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 	}
 
+	p, moved := s.withSector(p, old)
 	c.Person = p
 	placed, err := decidePositions(s, a, c)
 	if err != nil || old.WithoutPosition() == p.WithoutPosition() {
 		return placed, err
 	}
 
-	return append([]Event{PersonSet{p.WithoutPosition()}}, placed...), nil
+	return slices.Concat([]Event{PersonSet{p.WithoutPosition()}}, placed, moved), nil
 }
 
 // Normalize validates the person and returns their stored form. The error is a *Refusal.
@@ -191,7 +192,7 @@ func (p Person) Normalize() (Person, error) {
 		return p, &Refusal{"invalid", "person.honorific"}
 	}
 
-	if p.Sector != NoSector && !slices.Contains(Sectors(), p.Sector) {
+	if !p.Sector.IsValid() {
 		return p, &Refusal{"invalid", "person.sector"}
 	}
 	if p.Order < 0 || p.Order > MaxOrder {

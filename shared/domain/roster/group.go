@@ -35,8 +35,8 @@ var groupRoles = []GroupRole{
 	GroupRoleWholeMeeting,
 }
 
-// Group is a saved list of participants that a secretary can add to a meeting in one step. It grants no access by
-// itself, and changing it changes no meeting.
+// Group is a saved list of participants that a secretary can add to a meeting in one step. Changing it changes no
+// meeting. It gives access only to the documents that are issued to it; see org.Recipient.
 type Group struct {
 	ID   GroupID `json:"id"`
 	Name string  `json:"name"`
@@ -79,7 +79,7 @@ func (GroupRemoved) Kind() string { return "group.removed" }
 
 var _ = eventTypes.Declare(GroupSet{}, GroupRemoved{})
 
-func (c SetGroup) decide(s State, _ Actor) (events []Event, err error) {
+func (c SetGroup) decide(s State, a Actor) (events []Event, err error) {
 	g := c.Group
 	old, exists := s.Groups[g.ID]
 	switch {
@@ -102,6 +102,11 @@ func (c SetGroup) decide(s State, _ Actor) (events []Event, err error) {
 			return a.Person == b.Person && slices.Equal(a.Roles, b.Roles)
 		}) {
 		return nil, nil
+	}
+
+	isAdded := func(m GroupMember) bool { return !slices.Contains(s.GroupPeople(g.ID), m.Person) }
+	if s.isStandingRecipient(g.ID) && !s.ScopeOf(a).Everything && slices.ContainsFunc(g.Members, isAdded) {
+		return nil, &Refusal{"not_allowed", "standing recipient"} // the new member would read the documents of every meeting
 	}
 
 	return []Event{GroupSet{g}}, nil

@@ -1,5 +1,7 @@
 package roster
 
+import "slices"
+
 // Sector (khối) is the part of local government in which a person serves, as somebody has confirmed it. It decides the form of address,
 // and proposes the place in the order of precedence (SPEC [U20]).
 type Sector string
@@ -20,4 +22,15 @@ const (
 // Sectors returns the confirmed values in order of precedence.
 func Sectors() []Sector {
 	return []Sector{PartySector, CouncilSector, CommitteeSector, FrontSector, DepartmentSector, HamletSector, PrivateSector}
+}
+
+// IsValid reports whether x is one of the constants.
+func (x Sector) IsValid() bool { return x == NoSector || slices.Contains(Sectors(), x) }
+
+// rank is the index in Sectors. NoSector comes last.
+func (x Sector) rank() int {
+	if x == NoSector {
+		return len(Sectors())
+	}
+	return slices.Index(Sectors(), x)
 }
