@@ -214,7 +214,7 @@ var sessionDocuments = map[string][]string{
 	"minutes ": {"01/BB-HĐND", "có 7/9 đại biểu", "dự họp: 8/9 1. Đồng chí Trần Đình Huấn", "Gia đình kinh doanh", "bản 1.*5/9.*bản 2.*7/9",
 		"hủy bỏ: “Không thông qua: 4/9.*mất kết nối.*Thông qua: 8/9", "Kỳ họp kết thúc", "Nội dung 2. Mức thu", "Đại biểu Hội đồng"},
 	"minutes complaint":        {"02/BB-HĐND", "tố cáo đến Thanh tra", "!Trạch|phí chợ"},
-	"notice ":                  {"01/TB-HĐND", "1. Mức thu", "!Niêm yết|4/9|chương trình kỳ họp|Toàn"},
+	"notice ":                  {"01/TB-HĐND", "1. Về mức thu", "!Niêm yết|4/9|chương trình kỳ họp|Toàn"},
 	"notice complaint":         {"02/TB-HĐND", "tố cáo đến Thanh tra", "!Niêm yết"},
 	"resolution fee.amendment": {"01/NQ-HĐND", "150.000", "!200.000"},
 	"resolution budget.first":  {"02/NQ-HĐND", "48.350 tỷ", "215/TTr-UBND"},

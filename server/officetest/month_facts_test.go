@@ -110,7 +110,7 @@ var (
 	hamletWrittenUp = march(12, 8, 0)
 	hamletAttendees = []meeting.Participant{
 		{Person: finance},
-		{Person: "head", Name: "Bùi Văn Tâm", Position: "Trưởng thôn Đông", HasNoAccount: true},
+		{Person: "head", Name: "Bùi Văn Tâm", Position: "Trưởng thôn Đông", Honorific: roster.Comrade, HasNoAccount: true},
 		{Person: "farmer", Name: "Lê Văn Bảy", Honorific: roster.Sir, HasNoAccount: true},
 		{Person: "trader", Name: "Nguyễn Thị Mận", Honorific: roster.Madam, HasNoAccount: true},
 	}

@@ -266,6 +266,7 @@ type Signature struct {
 	Name       string
 	Note       string   // below the position, such as "(Ký, ghi rõ họ tên)"; used only by DrawSignatureOnRight
 	Recipients []string // without the leading dash; the last is usually "Lưu: VT."
+	Picture    Picture  // below the recipients; used only by DrawSignatureBlock
 }
 
 // DrawSignatureBlock writes the signature block. Like DrawSignatureOnRight and DrawTwoSignatures, it keeps the block
@@ -273,7 +274,7 @@ type Signature struct {
 func (d *Doc) DrawSignatureBlock(s Signature) {
 	lh := LineHeight(letterheadFontSize)
 	half := d.ContentWidth() * 0.48
-	d.startSignature(3, max(float64(len(s.Lines)+1)*lh+signatureSpace, d.recipientsHeight(s.Recipients, half)))
+	d.startSignature(3, max(float64(len(s.Lines)+1)*lh+signatureSpace, d.recipientsHeight(s.Recipients, half)+s.Picture.height()))
 	y := d.y
 	page := d.pdf.PageNo()
 
@@ -286,6 +287,7 @@ func (d *Doc) DrawSignatureBlock(s Signature) {
 	y += signatureSpace
 	d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, s.Name, "B", letterheadFontSize+0.5)
 	d.drawRecipients(s.Recipients, half) // last, because a very long list continues on the next page
+	d.drawPicture(s.Picture, half)
 
 	if d.pdf.PageNo() == page {
 		d.y = max(d.y, y+lh)

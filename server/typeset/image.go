@@ -27,3 +27,37 @@ func (d *Doc) DrawCutOutRectangle(x, y, width, height float64) {
 	d.pdf.Rect(x, y, width, height, "D")
 	d.pdf.SetDashPattern(nil, 0)
 }
+
+// Picture is a square image with a caption on its right, such as a QR code. Nothing is drawn without PNG.
+type Picture struct {
+	PNG     []byte
+	Side    float64 // millimetres
+	Caption string
+}
+
+func (p Picture) height() float64 {
+	if p.PNG == nil {
+		return 0
+	}
+	return p.Side
+}
+
+// drawPicture draws p at the left margin, within a width.
+func (d *Doc) drawPicture(p Picture, width float64) {
+	if p.PNG == nil {
+		return
+	}
+
+	d.EnsureSpace(p.Side)
+	d.RegisterImage("picture", p.PNG)
+	d.DrawImage("picture", d.LeftMargin(), d.y, p.Side, p.Side)
+
+	lines := d.WrapText(p.Caption, "I", recipientStyle.Size, width-p.Side)
+	y := d.y + (p.Side-float64(len(lines))*LineHeight(recipientStyle.Size))/2
+	for _, line := range lines {
+		d.DrawTextAt(d.LeftMargin()+p.Side, y, line, "I", recipientStyle.Size)
+		y += LineHeight(recipientStyle.Size)
+	}
+
+	d.y += p.Side
+}

@@ -59,6 +59,9 @@ type Passage struct {
 	CanAppend bool `json:"can_append,omitempty"`
 	// Conclusion is the item whose conclusion the passage is a paragraph of, or "". Such a passage cannot be edited.
 	Conclusion string `json:"conclusion,omitempty"`
+	// WithReasons is the generated text with the private reasons for absence, if the passage has any. Only a secretary gets it, and
+	// may adopt it as her edit.
+	WithReasons string `json:"with_reasons,omitempty"`
 	// By and At record the last edit. They are omitted for unedited text.
 	By string    `json:"by,omitempty"`
 	At time.Time `json:"at,omitzero"`

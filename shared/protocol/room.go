@@ -10,20 +10,21 @@ import (
 
 // Endpoints for the room's details, its settings and the health of its server.
 const (
-	GetHealth         Endpoint[None, Health]                  = "GET /healthz"
-	GetHealthReport   Endpoint[None, HealthReport]            = "GET /v1/health-report{?lang}"
-	GetServerLog      Endpoint[None, ServerLog]               = "GET /v1/server-log"
-	GetRoom           Endpoint[None, RoomInfo]                = "GET /v1/room"
-	RenameRoom        Endpoint[roster.SetRoomName, None]      = "PUT /v1/room"
-	SetSuggestionList Endpoint[SuggestionList, None]          = "PUT /v1/lists/{list}"
-	SetEmblem         Endpoint[roster.SetEmblem, None]        = "PUT /v1/emblem"
-	SaveGroup         Endpoint[roster.Group, None]            = "PUT /v1/groups/{group}"
-	DeleteGroup       Endpoint[None, None]                    = "DELETE /v1/groups/{group}"
-	SaveVotingRule    Endpoint[roster.Rule, roster.Rule]      = "PUT /v1/rules/{rule}"
-	DeleteVotingRule  Endpoint[None, None]                    = "DELETE /v1/rules/{rule}"
-	SaveDaysOff       Endpoint[workday.HolidaySchedule, None] = "PUT /v1/days-off/{year}"
-	DeleteDaysOff     Endpoint[None, None]                    = "DELETE /v1/days-off/{year}"
-	SaveHall          Endpoint[roster.SetHall, None]          = "PUT /v1/halls"
+	GetHealth         Endpoint[None, Health]                   = "GET /healthz"
+	GetHealthReport   Endpoint[None, HealthReport]             = "GET /v1/health-report{?lang}"
+	GetServerLog      Endpoint[None, ServerLog]                = "GET /v1/server-log"
+	GetRoom           Endpoint[None, RoomInfo]                 = "GET /v1/room"
+	RenameRoom        Endpoint[roster.SetRoomName, None]       = "PUT /v1/room"
+	SetSuggestionList Endpoint[SuggestionList, None]           = "PUT /v1/lists/{list}"
+	SetEmblem         Endpoint[roster.SetEmblem, None]         = "PUT /v1/emblem"
+	SaveGroup         Endpoint[roster.Group, None]             = "PUT /v1/groups/{group}"
+	DeleteGroup       Endpoint[None, None]                     = "DELETE /v1/groups/{group}"
+	ConfirmPrecedence Endpoint[roster.ConfirmPrecedence, None] = "PUT /v1/precedence"
+	SaveVotingRule    Endpoint[roster.Rule, roster.Rule]       = "PUT /v1/rules/{rule}"
+	DeleteVotingRule  Endpoint[None, None]                     = "DELETE /v1/rules/{rule}"
+	SaveDaysOff       Endpoint[workday.HolidaySchedule, None]  = "PUT /v1/days-off/{year}"
+	DeleteDaysOff     Endpoint[None, None]                     = "DELETE /v1/days-off/{year}"
+	SaveHall          Endpoint[roster.SetHall, None]           = "PUT /v1/halls"
 )
 
 type (

@@ -68,6 +68,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"AccountLock":            reflect.TypeFor[protocol.AccountLock](),
 	"ImportPreview":          reflect.TypeFor[protocol.ImportPreview](),
 	"UnitMeetings":           reflect.TypeFor[protocol.UnitMeetings](),
+	"ConfirmPrecedence":      reflect.TypeFor[roster.ConfirmPrecedence](),
 	"Group":                  reflect.TypeFor[roster.Group](),
 	"SuggestionList":         reflect.TypeFor[protocol.SuggestionList](),
 	"OfficialText":           reflect.TypeFor[protocol.OfficialText](),

@@ -286,6 +286,7 @@ func (f *DataDir) syncGuests(ctx context.Context) error {
 	for _, p := range guests {
 		here, ok := f.Registry.Roster().State().People[p.ID]
 		p.Order = here.Order
+		p.Sector = here.Sector
 		p.Admin = here.Admin
 		p.Roles = here.Roles
 		p.Kind = here.Kind // these are local to each room

@@ -177,17 +177,18 @@ func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command
 
 func (ra *RosterActor) affectsMeetings(c roster.Command) bool {
 	switch c := c.(type) {
-	case roster.ChangeOrg, roster.SetHall:
+	case roster.ChangeOrg, roster.SetHall, roster.ConfirmPrecedence:
 		return true
 	case roster.SetPerson:
 		old, exists := ra.State().People[c.Person.ID]
 		if !exists {
-			return false
+			return c.Person.Sector != roster.NoSector // others may move down
 		}
 
 		p := c.Person
 		return old.Name != p.Name ||
 			old.Order != p.Order ||
+			old.Sector != p.Sector ||
 			old.Honorific != p.Honorific ||
 			old.Position != p.Position ||
 			old.Unit != p.Unit

@@ -3,6 +3,7 @@ package officialdocs
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/generator"
@@ -12,7 +13,7 @@ import (
 )
 
 // passagesToEdit returns the document's passages. A notice also has an empty one for each item that was considered and has no
-// conclusion. That follows the item's heading, or stands where the heading would be.
+// conclusion. That follows the item's heading and votes, or stands where the heading would be.
 func (d requestedDraft) passagesToEdit() []decree30.Passage {
 	out := d.Passages()
 	if d.Ref.Type != official.Notice {
@@ -28,6 +29,9 @@ func (d requestedDraft) passagesToEdit() []decree30.Passage {
 		if heading := slices.IndexFunc(out, func(p decree30.Passage) bool { return sectionOfPassageID(p.ID) == section }); heading >= 0 {
 			at = heading
 			place = heading + 1
+			for place < len(out) && strings.HasPrefix(out[place].ID, section+"vote ") {
+				place++
+			}
 		}
 
 		wasConsidered := item.Outcome == meeting.Finished || item.Outcome == meeting.Unfinished

@@ -84,6 +84,10 @@ func (s *Service) generateDraft(ctx context.Context, caller meeting.PersonID, id
 	out.data.Issuing = s.issuingOf(state, issued)
 	out.data.Issuing.Symbol = s.withYearIfNormative(ctx, state, issued, out.data.Issuing.Symbol)
 	out.data.IsForApproval = true
+	out.data.Link = s.linkTo(id.Meeting)
+	if err := s.addTaskRecipients(ctx, id, state, out.data.Issuing); err != nil {
+		return out, err
+	}
 
 	if out.Document, err = out.generate(); errors.Is(err, generator.ErrNotHeld) {
 		err = refuse(meeting.BadState, string(state.Phase))
@@ -206,8 +210,9 @@ func (s *Service) withOffice(m record.Meeting) generator.MeetingData {
 var invitationRef = meeting.OfficialRef{Type: official.Invitation}
 
 // invitationData returns the input for the invitation, which needs no event log.
-func (s *Service) invitationData(state meeting.State) generator.MeetingData {
+func (s *Service) invitationData(meetingID string, state meeting.State) generator.MeetingData {
 	data := s.withOffice(record.BuildPlannedMeeting(state))
 	data.Issuing = s.issuingOf(state, invitationRef)
+	data.Link = s.linkTo(meetingID)
 	return data
 }

@@ -75,14 +75,16 @@ func (s *Service) buildDraftText(doc requestedDraft, edits passageEdits) protoco
 	out := protocol.OfficialText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit() && !doc.isFrozen()}
 	people := s.Registry.Roster().State().People
 	remaining := maps.Clone(edits)
+	withReasons := doc.textsWithAbsenceReasons()
 
 	addPassage := func(id string, style decree30.PassageKind, source, conclusion string) {
 		p := protocol.Passage{
-			ID:         id,
-			Style:      string(style),
-			Text:       source,
-			CanAppend:  style.InBody() && conclusion == "" && !strings.HasSuffix(id, protocol.AppendedPassageID("")),
-			Conclusion: conclusion,
+			ID:          id,
+			Style:       string(style),
+			Text:        source,
+			CanAppend:   style.InBody() && conclusion == "" && !strings.HasSuffix(id, protocol.AppendedPassageID("")),
+			Conclusion:  conclusion,
+			WithReasons: withReasons[id],
 		}
 		if edit, changed := remaining[id]; changed {
 			p.Text = edit.Text
@@ -331,7 +333,7 @@ func (e passageEdits) withoutOutdatedEdits(passages []decree30.Passage) passageE
 // if the passage's generated text has changed since the edit. Otherwise the attachment could state a different time or
 // place than the email.
 func (s *Service) loadEditedInvitationTexts(ctx context.Context, meetingID string, state meeting.State) (map[string]string, error) {
-	invitation, err := s.invitationData(state).Invitation()
+	invitation, err := s.invitationData(meetingID, state).Invitation()
 	if err != nil {
 		return nil, err
 	}

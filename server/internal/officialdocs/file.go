@@ -2,6 +2,7 @@ package officialdocs
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -115,6 +116,7 @@ func (s *Service) addDraftFacts(ctx context.Context, o openedDocument, status *p
 func (s *Service) omittedAssignees(ctx context.Context, o openedDocument) (names []string, err error) {
 	tasks, err := s.Registry.Tasks().AssignedAtMeeting(ctx, o.Meeting)
 	draft := meeting.OfficialVersion{Ref: o.Ref, Version: official.Version{Issuing: *s.issuingOf(o.state, o.Ref)}}
+	err = cmp.Or(err, s.addTaskRecipients(ctx, o.ID, o.state, &draft.Issuing))
 	addressees := o.state.OfficialAddressees(draft, s.Registry.Roster().State(), s.Now())
 	for _, t := range tasks {
 		for _, p := range append([]task.Party{t.Assignee}, t.Helpers...) {

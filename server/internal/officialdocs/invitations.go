@@ -60,7 +60,7 @@ func (s *Service) loadEditedInvitation(ctx context.Context, id string, state mee
 // loadInvitationHistory loads the emails and copies of a meeting's invitation, and derives its current revision. It
 // checks no permissions.
 func (s *Service) loadInvitationHistory(ctx context.Context, id string, state meeting.State) (inv invitationWithDeliveries, err error) {
-	inv.Invitation = invite.Invitation{Data: s.invitationData(state), State: state, Meeting: id, At: s.Now()}
+	inv.Invitation = invite.Invitation{Data: s.invitationData(id, state), State: state, Meeting: id, At: s.Now()}
 	if inv.emails, err = s.Mail.Deliveries(ctx, id); err != nil {
 		return inv, err
 	}
@@ -79,6 +79,14 @@ func (s *Service) loadInvitationHistory(ctx context.Context, id string, state me
 	inv.Previous = inv.copies.Latest(inv.Previous)
 	inv.Revision = inv.Previous.Next(state, false).WithMinSequence(s.Restore.MinCalendarSequence())
 	return inv, err
+}
+
+// linkTo returns the address that opens a meeting in a browser, or "" if the server knows none. It grants no access.
+func (s *Service) linkTo(meetingID string) string {
+	if s.Mail.RoomURL == nil || s.Mail.RoomURL() == "" {
+		return ""
+	}
+	return s.Mail.RoomURL() + "/#/meeting/" + meetingID
 }
 
 // invitationCopiesKeyPrefix, followed by a meeting ID, is the storage key of the meeting's invite.Copies.

@@ -159,7 +159,7 @@ func (s *Service) invitationForInvitee(ctx context.Context, meetingID string, st
 		return File{}, errMeetingCancelled
 	}
 
-	data := s.invitationData(state)
+	data := s.invitationData(meetingID, state)
 	invitation, err := data.Invitation()
 	if err != nil {
 		return File{}, err

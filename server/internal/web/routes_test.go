@@ -172,6 +172,7 @@ var routeCases = []routeCase{
 	route(protocol.DeleteDaysOff, "T6", allowAdminsOnly),
 	route(protocol.SaveGroup, "T8", allowAdminsOnly).withBody("{}"),
 	route(protocol.DeleteGroup, "T8", allowAdminsOnly),
+	route(protocol.ConfirmPrecedence, "U22", allowAdminsOnly).withBody("{}"),
 	route(protocol.ChangeOrg, "U1 U3", allowAdminsOnly).withBody("{}"),
 	route(protocol.ExportOrg, "U8", allowAdminsOnly),
 	route(protocol.PreviewOrgImport, "U9", allowAdminsOnly).withBody("no workbook"),

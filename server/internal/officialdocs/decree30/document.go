@@ -26,6 +26,10 @@ type Document struct {
 	// is empty, the list of recipients is printed in its place. Otherwise the recipients are printed below both blocks.
 	Left, Right Signature
 	Recipients  []string // without the leading dash
+	// QRCode is printed only if Left is empty.
+	QRCode QRCode
+	// Annex follows the signatures on a new page. It has no passages, so it must only repeat what the body says.
+	Annex []Block
 }
 
 // Head is the heading of a document: issuer, number, place and date.

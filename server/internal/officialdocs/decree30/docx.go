@@ -19,9 +19,23 @@ const (
 
 // DOCX writes the document as an editable Word file.
 func (p Document) DOCX(w io.Writer) error {
+	related := []relationship{
+		{officeRelsNS + "/styles", "styles.xml"},
+		{officeRelsNS + "/settings", "settings.xml"},
+		{officeRelsNS + "/header", "header1.xml"},
+		{officeRelsNS + "/header", "header2.xml"},
+	}
+
+	image := p.QRCode.png()
+	imageType := ""
+	if image != nil {
+		related = append(related, relationship{officeRelsNS + "/image", "media/qr.png"})
+		imageType = `<Default Extension="png" ContentType="image/png"/>`
+	}
+
 	z := zip.NewWriter(w)
 	for _, part := range []struct{ name, text string }{
-		{"[Content_Types].xml", xmlDeclaration + `<Types xmlns="` + packageNS + `/content-types">` +
+		{"[Content_Types].xml", xmlDeclaration + `<Types xmlns="` + packageNS + `/content-types">` + imageType +
 			`<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Default Extension="xml" ContentType="application/xml"/>` +
 			contentTypeOverrideXML("document", "document.main") + contentTypeOverrideXML("styles", "styles") +
 			contentTypeOverrideXML("settings", "settings") +
@@ -35,15 +49,7 @@ func (p Document) DOCX(w io.Writer) error {
 			}),
 		},
 		{"docProps/core.xml", p.corePropertiesXML()},
-		{
-			name: "word/_rels/document.xml.rels",
-			text: relationshipsXML(
-				relationship{officeRelsNS + "/styles", "styles.xml"},
-				relationship{officeRelsNS + "/settings", "settings.xml"},
-				relationship{officeRelsNS + "/header", "header1.xml"},
-				relationship{officeRelsNS + "/header", "header2.xml"},
-			),
-		},
+		{"word/_rels/document.xml.rels", relationshipsXML(related...)},
 		{"word/styles.xml", p.stylesXML()},
 		{
 			name: "word/settings.xml",
@@ -61,7 +67,12 @@ func (p Document) DOCX(w io.Writer) error {
 		},
 		{"word/header2.xml", headerXML(paragraphFormat{}, "")},
 		{"word/document.xml", p.documentXML()},
+		{"word/media/qr.png", string(image)},
 	} {
+		if part.text == "" {
+			continue
+		}
+
 		f, err := z.CreateHeader(&zip.FileHeader{Name: part.name, Method: zip.Deflate})
 		if err != nil {
 			return fmt.Errorf("write %s of %q: %w", part.name, p.Title, err)
@@ -152,6 +163,14 @@ func (p Document) documentXML() string {
 	}
 
 	p.writeSignatures(&b)
+	if len(p.Annex) > 0 {
+		b.WriteString(`<w:p><w:pPr><w:pageBreakBefore/><w:spacing w:line="20" w:lineRule="exact"/></w:pPr></w:p>`)
+	}
+
+	for _, block := range flattenBlockGroups("", p.Annex) {
+		p.writeBlock(&b, block.Block, false)
+	}
+
 	fmt.Fprintf(
 		&b,
 		`<w:sectPr><w:headerReference w:type="default" r:id="rId3"/><w:headerReference w:type="first" r:id="rId4"/><w:pgSz w:w="11906" w:h="16838"/>`+

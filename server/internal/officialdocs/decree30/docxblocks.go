@@ -274,7 +274,7 @@ func (p Document) writeSignatures(b *strings.Builder) {
 
 	left := p.Left.toXML()
 	if len(p.Left.Lines) == 0 {
-		left = p.recipientsXML()
+		left = p.recipientsXML() + p.QRCode.toXML()
 	}
 
 	beginLayoutTable(b, widths...)

@@ -85,6 +85,14 @@ func (p Document) draw(options typeset.Options, leaveBlanks bool) *typeset.Doc {
 	}
 
 	p.drawSignatures(d)
+	if len(p.Annex) > 0 {
+		d.NewPage()
+	}
+
+	for _, b := range flattenBlockGroups("", p.Annex) {
+		drawBlock(d, b.Block)
+	}
+
 	return d
 }
 
@@ -171,6 +179,7 @@ func (p Document) drawSignatures(d *typeset.Doc) {
 		Lines:      sanitizeAll(p.Right.Lines),
 		Name:       typeset.Sanitize(p.Right.Name),
 		Recipients: sanitizeAll(p.Recipients),
+		Picture:    typeset.Picture{PNG: p.QRCode.png(), Side: qrCodeSide, Caption: typeset.Sanitize(p.QRCode.Caption)},
 	}
 	if len(p.Left.Lines) == 0 {
 		d.DrawSignatureBlock(right)

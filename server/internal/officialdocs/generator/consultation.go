@@ -35,7 +35,8 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 		Subject:  []string{"Tổng hợp kết quả lấy ý kiến bằng văn bản", s.Meeting.Title},
 	}
 
-	out.Body = slices.Concat([]decree30.Block{decree30.Heading{Text: "I. VIỆC LẤY Ý KIẾN", Level: 1}}, s.consultationCourse(),
+	out.Body = slices.Concat([]decree30.Block{s.summaryOpening(), decree30.Heading{Text: "I. VIỆC LẤY Ý KIẾN", Level: 1}},
+		s.consultationCourse(),
 		[]decree30.Block{decree30.Heading{Text: "II. KẾT QUẢ", Level: 1}, paragraphPart("rule", s.consultationRule())})
 	for n, v := range c.Questions {
 		out.Body = append(out.Body, decree30.BlockGroup{ID: "question " + string(v.ID), Blocks: s.questionResult(n, v)})
@@ -43,7 +44,8 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 
 	out.Body = append(out.Body, decree30.Heading{Text: s.terms("III. DANH SÁCH THÀNH VIÊN ĐƯỢC LẤY Ý KIẾN"), Level: 1},
 		decree30.BlockGroup{ID: "members", Blocks: []decree30.Block{s.consultedMembersTable()}},
-		decree30.Paragraph("Trên đây là kết quả lấy ý kiến bằng văn bản./."))
+		s.proposalPart(),
+		decree30.Paragraph("Trên đây là kết quả lấy ý kiến bằng văn bản, kính trình "+s.summaryAddressee()+" xem xét./."))
 	return s.issue(official.OpinionSummary, out, time.Time{}), nil
 }
 
@@ -92,9 +94,6 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	out := []decree30.Block{
 		paragraphPart("sent", fmt.Sprintf("Phiếu lấy ý kiến được gửi qua hệ thống phòng họp không giấy lúc %s. Người duyệt gửi: %s.",
 			s.formatDateTime(c.Sent), approver)),
-	}
-	if name := s.Office.Org.Bodies[c.Body].Name; name != "" {
-		out = append(out, paragraphPart("body", s.terms("Cơ quan có thành viên được lấy ý kiến: ")+name+"."))
 	}
 	if recusals := s.rollRemarks(vote.Roll, poll.Result{}, c.People); len(recusals) > 0 {
 		out = append(out, paragraphPart("recusals", strings.Join(recusals, " ")))
@@ -188,29 +187,47 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 	r := v.Result
 	members := s.Meeting.Consultation.Members
 
+	counts := fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d", r.For-len(r.SilentConsent), r.Against, r.Neutral)
+	if missing := len(members) - r.Cast; missing > 0 {
+		counts += fmt.Sprintf("; không có phiếu được tính: %d", missing)
+	}
+
 	out := append(questionBlocks(n, v),
-		paragraphPart("counts", fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d; không có phiếu được tính: %d.",
-			r.For-len(r.SilentConsent), r.Against, r.Neutral, len(members)-r.Cast)),
+		paragraphPart("counts", counts+"."),
 		decree30.BlockGroup{
 			ID: "verdict",
 			Blocks: []decree30.Block{
 				decree30.Text{Runs: []decree30.Run{{Text: meeting.ConsultationVerdict(r).Render(s.translate) + ".", Bold: true}}},
 			},
 		})
-	if r.Verdict.IsNotAdopted() {
-		out = append(out, paragraphPart("next meeting", s.translate("consultation.next_meeting")))
-	}
 
-	for _, m := range members {
+	return append(out, s.opinionBlocks(v)...)
+}
+
+// opinionBlocks prints every answer to a question but a plain consent. Members who gave the same answer share a paragraph.
+func (s MeetingData) opinionBlocks(v meeting.Voting) (out []decree30.Block) {
+	var opinions []string
+	holders := map[string][]record.Person{}
+	for _, m := range s.Meeting.Consultation.Members {
 		b, ok := v.Choices.Get(m.Person)
 		if !ok || (b.Remark == "" && v.Plan.Poll.Options[b.Marks[0]].Side == poll.For) {
 			continue
 		}
-		text := "- " + s.capitalizedNameWithHonorific(m.Participant) + ": " + text.LowerFirst(s.choiceLabel(v, b)) + "."
+
+		opinion := text.LowerFirst(s.choiceLabel(v, b)) + "."
 		if b.Remark != "" {
-			text += " " + remarkTitle(v.Plan.Poll.Options[b.Marks[0]]) + ": “" + b.Remark + "”"
+			opinion += " " + remarkTitle(v.Plan.Poll.Options[b.Marks[0]]) + ": “" + strings.TrimSuffix(b.Remark, ".") + "”."
 		}
-		out = append(out, decree30.BlockGroup{ID: "opinion " + string(m.Person), Blocks: decree30.Paragraphs(text)})
+		if holders[opinion] == nil {
+			opinions = append(opinions, opinion)
+		}
+		holders[opinion] = append(holders[opinion], m.Participant)
+	}
+
+	for _, opinion := range opinions {
+		people := holders[opinion]
+		paragraphs := decree30.Paragraphs("- " + capitalize(s.joinPeople(people, "; ")) + ": " + opinion)
+		out = append(out, decree30.BlockGroup{ID: "opinion " + string(people[0].Person), Blocks: paragraphs})
 	}
 
 	return out

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"phonghop/server/internal/officialdocs/decree30"
-	"phonghop/server/internal/officialdocs/record"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/official"
 )
@@ -21,26 +20,17 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 		Created: plan.Starts.In(s.Zone),
 		Kind:    "GIẤY MỜI",
 		Subject: []string{"Dự " + titleAsNoun(plan.Title)},
+		QRCode:  decree30.QRCode{Link: s.Link, Caption: "Quét mã để xem tài liệu (trong mạng của cơ quan)"},
 	}
 
 	var invitees, agenda []decree30.Block
-	// A unit stands for the people whom it adds, so that its answer does not change an invitation that has been issued.
-	people := slices.DeleteFunc(slices.Clone(plan.Invitees), func(p record.Person) bool {
-		return slices.ContainsFunc(plan.Units, func(u record.InvitedUnit) bool { return slices.Contains(u.Added, p.Person) })
-	})
-	for n, p := range people {
-		invitees = append(invitees, paragraphPart(
-			"person "+string(p.Person),
-			"- "+s.capitalizedNameWithHonorific(p)+listPunctuation(n, len(people)+len(plan.Units)),
-		))
-	}
-
-	for n, u := range plan.Units {
-		invitees = append(invitees, paragraphPart("unit "+string(u.ID), "- Đại diện "+u.Name+listPunctuation(n, len(plan.Units))))
+	entries := s.inviteeEntries()
+	for n, entry := range entries {
+		invitees = append(invitees, paragraphPart(entry.id, "- "+entry.text+listPunctuation(n, len(entries))))
 	}
 
 	for _, item := range plan.Agenda {
-		agenda = append(agenda, agendaLine(item))
+		agenda = append(agenda, s.agendaLine(item))
 	}
 
 	when := s.plannedTime()
@@ -57,6 +47,7 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 		decree30.BlockGroup{ID: "invited", Blocks: []decree30.Block{decree30.Heading{Text: "Thành phần:", Level: 1}}},
 	}, orBlankLines(invitees), []decree30.Block{
 		decree30.Heading{Text: "Chương trình:", Level: 1}, decree30.BlockGroup{ID: "programme", Blocks: orBlankLines(agenda)},
+	}, s.contactBlocks(official.Invitation, plan.Secretaries), []decree30.Block{
 		decree30.Paragraph("Đề nghị đại biểu nghiên cứu tài liệu và dự họp đúng thành phần, thời gian./."),
 	})
 

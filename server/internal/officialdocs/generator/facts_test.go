@@ -66,7 +66,7 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 			[]string{
 				"resolution: “Hoãn Đề án thu phí đỗ xe sang năm sau”",
 				"resolution! Thông qua nội dung",
-				"notice: “Hoãn Đề án thu phí đỗ xe sang năm sau”. Thông qua: 7/7",
+				"notice: “Hoãn Đề án thu phí đỗ xe sang năm sau”, với 7/7",
 				"minutes! 00 (không)",
 			},
 		},
@@ -123,7 +123,7 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 				"protocols: Lấy ý kiến bằng văn bản",
 				"protocols! Có mặt",
 				"resolution: kết quả lấy ý kiến bằng văn bản",
-				"notice: Lấy ý kiến bằng văn bản",
+				"notice: Qua lấy ý kiến bằng văn bản",
 			},
 		},
 		"a tie that the Chairman breaks": {func(s *meetingScript) {
@@ -138,7 +138,9 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 			"protocols: Thông qua: 3/6 thành viên tán thành (đúng một nửa)", "protocols! Đề nghị xác nhận"}},
 		"as many for as against, but fewer than half": {func(s *meetingScript) {
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011222")
-		}, []string{"minutes: Không thông qua: 2/7", "minutes! ngang nhau", "notice: Không thông qua: 2/7", "resolution! mức phí mới"}},
+		}, []string{
+			"minutes: Không thông qua: 2/7", "minutes! ngang nhau", "notice: không thông qua", "notice: với 2/7", "resolution! mức phí mới",
+		}},
 		"a recusal from the parent of the item": {
 			func(s *meetingScript) {
 				s.mustExecute(
@@ -347,7 +349,7 @@ func TestDocumentsStateWhoAttended(t *testing.T) {
 			},
 			[]string{
 				"list: 07:59", "list: 08:10", "list: Đến muộn", "minutes! đến lúc 07", "minutes: đến lúc 08 giờ 10",
-				"minutes! đến lúc 09", "minutes: Bà Vũ Thị Mời, Trưởng thôn Đông",
+				"minutes! đến lúc 09", "minutes: Đồng chí Vũ Thị Mời, Trưởng thôn Đông",
 			},
 		},
 		"a roll call after the opening": {
@@ -592,7 +594,7 @@ func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 		"the room rejects what a written poll passed": {func(s *meetingScript) {
 			s.vote("fee", "poll", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "0000000")
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011111")
-		}, []string{"resolution! mức phí mới", "notice! Thông qua: 7/7", "notice: Không thông qua"}},
+		}, []string{"resolution! mức phí mới", "notice! với 7/7", "notice: không thông qua"}},
 		"a corrected vote of confidence": {func(s *meetingScript) {
 			_ = s.open(sevenMembers...).prepare("fee", "v", meeting.TemplateVoteOfConfidence, "Lấy phiếu tín nhiệm", "Ông Giáp", "Bà Ất")
 			countByHand(s, "v", poll.ManualTally{Grades: [][]int{{5, 2, 0}, {1, 2, 4}}})

@@ -15,6 +15,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 )
 
 // issuing returns who issues, signs and receives a kind of document. It is zero if nobody has recorded that.
@@ -108,8 +109,10 @@ func (s MeetingData) recipientName(kind official.Kind, r org.Recipient) string {
 		return inTerms(s.Office.Org.Bodies[r.Body].IsCouncil, "Thành viên ") + s.Office.Org.Bodies[r.Body].Name
 	case r.Unit != "":
 		return s.Office.Org.Units[r.Unit].Name
+	case r.Group != "":
+		return s.Office.Groups[roster.GroupID(r.Group)].Name
 	case r.Person != "":
-		return s.Office.People[r.Person].Name
+		return s.capitalizedNameWithHonorific(record.Person{}.WithDetailsOf(s.Office.People[r.Person]))
 	case item.Restricted:
 		return "Thành phần dự nội dung " + item.Number
 	case s.Meeting.Purpose == meeting.ForOpinions:

@@ -90,7 +90,7 @@ func (m *randomMeeting) debateDraft() {
 		case kind == meeting.Amendment:
 			amended = version
 		default:
-			played.outcome = fmt.Sprintf("”, bản %d. Thông qua", version)
+			played.outcome = fmt.Sprintf("”, bản %d.", version)
 			m.reached[fmt.Sprint("adopted, amended in version ", amended)] = true
 		}
 
@@ -115,9 +115,10 @@ func (m *randomMeeting) checkMatters() {
 		if played.item == "staff" {
 			notice, other = other, notice
 		}
-		_, rest, _ := strings.Cut(notice, played.name)
+		before, rest, _ := strings.Cut(notice, played.name)
+		start := before[strings.LastIndexByte(before, '\n')+1:]
 		line, _, _ := strings.Cut(rest, "\n")
-		isDecided := strings.Contains(line, "Thông qua") || strings.Contains(line, "Trúng cử")
+		isDecided := strings.Contains(start, "thống nhất thông qua") || strings.Contains(line, "Trúng cử")
 		if strings.Contains(rest+other, played.name) || !strings.HasPrefix(line, played.outcome) || isDecided != (played.outcome != "") {
 			m.t.Fatalf("want %+v once in\n%s\nand not in\n%s", played, notice, other)
 		}

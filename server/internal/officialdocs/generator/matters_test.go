@@ -134,7 +134,7 @@ func TestDocumentsStateTheOutcomeOfAMatter(t *testing.T) {
 				"minutes: chương trình kỳ họp",
 				"protocols: phí”, bản 1.",
 				"protocols: phí”, bản 2.",
-				"notice: phí”, bản 2. Thông qua: 5/7",
+				"notice: thống nhất thông qua", "notice: với 5/7", "notice: phí”, bản 2.",
 				"notice! Điều 3",
 				"notice! chương trình kỳ họp",
 			},
@@ -149,7 +149,7 @@ func TestDocumentsStateTheOutcomeOfAMatter(t *testing.T) {
 				"minutes: Không thông qua",
 				"minutes: biểu quyết lại",
 				"minutes: (vòng 2)",
-				"notice: Thông qua: 4/7",
+				"notice: thống nhất thông qua", "notice: với 4/7",
 				"notice! Không thông qua",
 			},
 		},
@@ -171,7 +171,7 @@ func TestNoticeGivesAConclusionToTheAudienceOfItsItem(t *testing.T) {
 	itemByText := map[string]meeting.ItemID{
 		"(nội dung 1 của chương trình)": "fee",
 		"Kết luận kín":                  "fee",
-		"1. Đường liên thôn":            "",
+		"1. Về đường liên thôn":         "",
 		"Lập dự toán.":                  "",
 	}
 
@@ -188,16 +188,17 @@ func TestNoticeGivesAConclusionToTheAudienceOfItsItem(t *testing.T) {
 	}
 }
 
-func TestGuestIsNamedWithARecordedHonorific(t *testing.T) {
-	guest := record.Person{Person: "ha", Name: "Vũ Hà", WholeMeetingGuest: true}
-	withGuest := MeetingData{Meeting: record.Meeting{People: []record.Person{guest}}}
-	if got := withGuest.nameWithHonorific(guest); got != "Vũ Hà" {
-		t.Errorf("a guest is named %q", got)
-	}
-
-	guest.Honorific = roster.Comrade
-	if withGuest.nameWithHonorific(guest) != "đồng chí Vũ Hà" {
-		t.Errorf("a guest who is recorded as a comrade is named %q", withGuest.nameWithHonorific(guest))
+func TestGuestWithoutSectorIsAddressedAsTheRosterSays(t *testing.T) {
+	guest := record.Person{Person: "ha", Name: "Vũ Hà", Honorific: roster.Madam, WholeMeetingGuest: true}
+	for account, want := range map[roster.Person]string{
+		{}:                             "đồng chí Vũ Hà",
+		{Kind: roster.KindOutsider}:    "bà Vũ Hà",
+		{Sector: roster.PrivateSector}: "bà Vũ Hà",
+	} {
+		data := MeetingData{Office: roster.State{People: map[roster.PersonID]roster.Person{"ha": account}}}
+		if got := data.nameWithHonorific(guest); got != want {
+			t.Errorf("with the account %+v, a guest is named %q", account, got)
+		}
 	}
 }
 
@@ -231,6 +232,6 @@ func TestNoticeHasNoSectionForAParentWithNothingOfItsOwn(t *testing.T) {
 	s.conclude("first", "Thống nhất báo cáo.", true)
 	s.mustExecute(chairman, meeting.Close{})
 	notice := s.documentTextsByKind()["notice"]
-	wantInDocument(t, notice, true, "1. Báo cáo")
-	wantInDocument(t, notice, false, "Các báo cáo")
+	wantInDocument(t, notice, true, "1. Về báo cáo")
+	wantInDocument(t, notice, false, "Về các báo cáo")
 }

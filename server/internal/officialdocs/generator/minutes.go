@@ -179,7 +179,7 @@ func (s MeetingData) joinPeople(people []record.Person, separator string) string
 func (s MeetingData) proceedingsBlocks() []decree30.Block {
 	var agenda, items []decree30.Block
 	for _, item := range s.Meeting.Items {
-		agenda = append(agenda, agendaLine(record.PlannedItem{
+		agenda = append(agenda, s.agendaLine(record.PlannedItem{
 			ID:         item.ID,
 			Number:     item.Number,
 			Title:      item.Title,
@@ -207,13 +207,13 @@ func (s MeetingData) proceedingsBlocks() []decree30.Block {
 	)
 }
 
-// agendaLine lists an item with the unit that prepared it. A restricted item has no title.
-func agendaLine(item record.PlannedItem) decree30.Block {
+// agendaLine lists an item with who prepares it. A restricted item has no title.
+func (s MeetingData) agendaLine(item record.PlannedItem) decree30.Block {
 	text := item.Title
 	if item.Restricted {
 		text = "Nội dung có thành phần hạn chế"
-	} else if item.Unit != "" {
-		text += " (" + item.Unit + " chuẩn bị)"
+	} else if preparation := s.preparationText(item); preparation != "" {
+		text += " (" + preparation + ")"
 	}
 	return paragraphPart("item "+string(item.ID), item.Number+". "+text+".")
 }

@@ -1,7 +1,7 @@
 package generator
 
 import (
-	"fmt"
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -10,7 +10,6 @@ import (
 
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/record"
-	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/poll"
@@ -58,18 +57,7 @@ var numberedLine = regexp.MustCompile(`(?m)^\d+\. `)
 
 // noticeBody returns the text of the notice of s.Item, or else of all items that are not restricted.
 func (s MeetingData) noticeBody() []decree30.Block {
-	sittings := s.coveredSittings()
-	out := []decree30.Block{decree30.Paragraph(s.noticeIntroText(sittings[0]))}
-	for i, sitting := range sittings[1:] {
-		text := s.noticeIntroText(sitting)
-		before := sittings[i]
-		if sitting.Place == before.Place && s.joinPeople(chairsOf(sitting), "") == s.joinPeople(chairsOf(before), "") {
-			text = fmt.Sprintf("Buổi %d họp %s%s.",
-				sitting.Number, datefmt.LongDate(sitting.Started.In(s.Zone)), s.noticeAttendanceText(sitting))
-		}
-		out = append(out, paragraphPart(fmt.Sprint("sitting ", sitting.Number), text))
-	}
-
+	out := s.noticeOpening(s.coveredSittings())
 	number := strconv.Itoa
 	if slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool {
 		return !i.Restricted && numberedLine.MatchString(i.Conclusion.Text)
@@ -90,9 +78,11 @@ func (s MeetingData) noticeBody() []decree30.Block {
 		}
 	}
 
+	var covered []record.Item
 	for _, item := range s.Meeting.Items {
 		if s.Item == item.ID || (s.Item == "" && !item.Restricted) {
-			heading := item.Title
+			covered = append(covered, item)
+			heading := aboutTitle(item.Title)
 			if s.Item != "" {
 				heading += " (nội dung " + item.Number + " của chương trình)"
 			}
@@ -101,48 +91,25 @@ func (s MeetingData) noticeBody() []decree30.Block {
 	}
 
 	if len(parts) > 0 {
-		out = append(out, paragraphPart("lead-in", "Kết luận và kết quả xem xét các nội dung như sau:"))
+		out = append(out, paragraphPart("lead-in", s.noticeLeadIn(covered)))
 	}
 
 	return append(append(out, parts...), decree30.Paragraph("Thông báo để các cơ quan, đơn vị liên quan biết, thực hiện./."))
 }
 
-// noticeIntroText states when and where a sitting was held, who presided and how many members attended.
-func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
-	text := capitalize(datefmt.LongDate(sitting.Started.In(s.Zone))) + ", "
-	if sitting.Place != "" {
-		text += "tại " + sitting.Place + ", "
-	}
-
-	text += s.joinPeople(chairsOf(sitting), " và ") + " chủ trì " + titleAsNoun(s.Meeting.Title)
-	if len(s.Meeting.Sittings) > 1 {
-		text += fmt.Sprintf(" (buổi %d)", sitting.Number)
-	}
-
-	return text + s.noticeAttendanceText(sitting) + "."
-}
-
-// noticeAttendanceText is empty for a restricted item, because some attendees were not in its audience.
-func (s MeetingData) noticeAttendanceText(sitting record.Sitting) string {
-	if sitting.MemberCount == 0 || s.Item != "" {
-		return ""
-	}
-	return fmt.Sprintf(s.terms(". Dự họp có %d/%d thành viên"), sitting.MembersAttending, sitting.MemberCount)
-}
-
-// noticeBlocks returns an item's conclusion, the outcomes of its matters, and why it was not finished. It is empty
+// noticeBlocks returns the outcomes of an item's matters, its conclusion, and why it was not finished. It is empty
 // if there is nothing to say. If nameChair is true, the text names the chair who gave the conclusion.
 func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decree30.Block) {
-	if nameChair {
-		out = s.conclusionBlocks(item)
-	} else {
-		out = conclusionParagraphs(item)
-	}
-
 	for _, v := range item.Votes() {
 		if m := v.Matter; m.Kind != meeting.Procedural && len(m.Deciding) > 0 && m.Deciding[len(m.Deciding)-1].ID == v.ID {
 			out = append(out, s.matterPart(v))
 		}
+	}
+
+	if nameChair {
+		out = append(out, s.conclusionBlocks(item)...)
+	} else {
+		out = append(out, conclusionParagraphs(item)...)
 	}
 
 	// A parent's outcome follows from those of its sub-items, which have their own sections.
@@ -168,14 +135,46 @@ func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 		outcome = strings.Join(rounds, ". ")
 	}
 
+	sentences := cmp.Or(s.decisionText(v, outcome), voteIntro(v)+" "+outcome+".")
 	if rule := v.Result.Rule; rule.WithoutBody {
-		outcome += ". " + rule.SourcePhrase().Render(s.translate)
+		sentences += " " + rule.SourcePhrase().Render(s.translate) + "."
 	}
 
-	part := paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+outcome+".")
+	part := paragraphPart("vote "+string(v.ID), sentences)
 	if len(v.Plan.Poll.Grades) > 0 { // the sentence has no figures
 		part.Blocks = append(part.Blocks, gradesTable(s.voteOutcomeFor(v), true))
 	}
 
 	return part
+}
+
+// decisionText tells a vote for or against a proposal in a sentence: "Ủy ban nhân dân xã thống nhất thông qua …, với 4/6 thành viên
+// tán thành". It takes the figures from the verdict that the minutes print, and is "" for any other kind of verdict.
+func (s MeetingData) decisionText(v record.Vote, verdict string) string {
+	head, figures, _ := strings.Cut(verdict, ": ")
+	isPassed := head == "Thông qua"
+	if v.Plan.Poll.Method != poll.Approve || v.Plan.Kind == meeting.Election || (!isPassed && head != "Không thông qua") {
+		return ""
+	}
+
+	decider := cmp.Or(s.Office.Org.Bodies[s.Meeting.Body].Name, s.terms("các thành viên"))
+	if r := v.Result; r.Rule.WithoutBody || r.Members == 0 || r.NonMembers > 0 {
+		decider = "những người biểu quyết"
+	}
+	if v.Plan.InAdvance {
+		decider = "qua lấy ý kiến bằng văn bản, " + decider
+	}
+
+	verb := " " + text.LowerFirst(head) + " "
+	if isPassed && v.Result.Reason == poll.Majority {
+		verb = " thống nhất" + verb
+	}
+
+	question := trimQuestion(v.Plan.Question)
+	subject, isAdoption := strings.CutPrefix(question, "Thông qua ")
+	if !isAdoption || strings.Contains(v.Plan.Question, "?") {
+		subject = "nội dung “" + question + "”"
+	}
+
+	return strings.TrimSpace(capitalize(decider) + verb + subject + ", với " + figures + ". " + votedText(v.Setting))
 }

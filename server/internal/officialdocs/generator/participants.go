@@ -7,6 +7,7 @@ import (
 
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/record"
+	"phonghop/shared/text"
 )
 
 // listEntry is one line of a list in a document. id identifies the person or thing that the line describes.
@@ -142,7 +143,8 @@ func (s MeetingData) attendanceNotes(a record.Attendee) (notes []string) {
 		}
 	}
 
-	add(a.AbsenceReason != "", "vắng có lý do")
+	add(a.AbsenceReason != "" && !s.StatesAbsenceReasons, "vắng có lý do")
+	add(a.AbsenceReason != "" && s.StatesAbsenceReasons, "vắng có lý do: "+text.LowerFirst(strings.TrimRight(a.AbsenceReason, ". ")))
 	add(a.Unrecorded && !a.SpokeWithoutCheckIn, "không điểm danh")
 	add(a.SpokeWithoutCheckIn, "có phát biểu nhưng không được điểm danh có mặt")
 	add(a.NamedStandIn.Name != "", "cử người dự thay: "+withPosition(a.NamedStandIn.Name, a.NamedStandIn.Position))

@@ -347,6 +347,9 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	if len(v.Plan.Poll.Grades) > 0 {
 		out = append(out, gradesTable(w, true))
 	}
+	if dissent := s.dissentText(v); dissent != "" {
+		out = append(out, paragraphPart("dissent", dissent))
+	}
 
 	out = append(out, decree30.Text{Runs: []decree30.Run{{Text: w.resultSentence(v.Result) + ".", Bold: true}}})
 	for _, text := range slices.Concat(w.correctionTexts(), s.rollRemarks(v.Roll, v.Result, v.Setting.People), s.voteRemarks(v)) {
@@ -358,6 +361,31 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	}
 
 	return out
+}
+
+// dissentText names those who voted against in an open vote. It is "" unless the ballots account for the announced figure, which
+// they do not after a count of hands or a correction (SPEC [O31]).
+func (s MeetingData) dissentText(v record.Vote) string {
+	p := v.Plan.Poll
+	if p.Mode == poll.Secret || p.Method != poll.Approve || len(v.Corrections) > 0 || v.Cause == meeting.ClosedByManualTally {
+		return ""
+	}
+
+	w := Vote{Voting: v.Voting, People: v.Setting.People}
+	var against []record.Person
+	label := ""
+	for _, who := range w.votersWithPublicBallots() {
+		if marks := w.ballot(who).Marks; len(marks) == 1 && p.Options[marks[0]].Side == poll.Against {
+			against = append(against, v.Setting.People[who])
+			label = p.Options[marks[0]].LabelPhrase().Render(s.translate)
+		}
+	}
+
+	if len(against) == 0 || len(against) != v.Result.Against {
+		return ""
+	}
+
+	return label + ": " + s.joinPeople(against, "; ") + "."
 }
 
 func wasAnyoneElectedEarlier(v record.Vote) bool {

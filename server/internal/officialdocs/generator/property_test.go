@@ -199,7 +199,8 @@ func (m *randomMeeting) documentTextAboutSitting(number int) string {
 		data.Meeting.Items[i].Number = ""
 	}
 
-	text := fmt.Sprintln(data.attendancePart(sitting), data.noticeIntroText(sitting), plainText(data.Attendance(sitting).Document()))
+	text := fmt.Sprintln(data.attendancePart(sitting), data.presidingText("", sitting),
+		plainText(data.Attendance(sitting).Document()))
 	for _, item := range data.Meeting.Items {
 		for _, e := range item.Entries {
 			if e.Sitting == number {
@@ -295,6 +296,10 @@ func (m *randomMeeting) checkAttendance(documents map[string]string) {
 	sections = sections[len(sections)-len(m.activePeopleBySitting):]
 	data := m.data()
 	inNotice := attendingRatio.FindAllStringSubmatch(documents["notice"], -1)
+	if len(inNotice) == 1 { // one sentence covers sittings that are alike
+		inNotice = slices.Repeat(inNotice, len(sections))
+	}
+
 	for i, section := range sections {
 		lists := map[string]string{}
 		for _, match := range listHeading.FindAllStringSubmatch(section, -1) {

@@ -1,7 +1,6 @@
 package generator
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"time"
@@ -27,6 +26,10 @@ type MeetingData struct {
 	// IsForApproval makes the attendance list say only that an absence is excused, as the other documents do, and
 	// omits its column for signatures.
 	IsForApproval bool
+	// StatesAbsenceReasons makes the minutes give the private reasons for absence. The result is only a proposal to the secretary.
+	StatesAbsenceReasons bool
+	// Link opens the meeting in a browser. It may be "".
+	Link string
 	// Translate returns the translated text for a message key and its arguments.
 	Translate func(key string, values ...any) string
 }
@@ -46,24 +49,35 @@ func (s MeetingData) documentTime() time.Time {
 }
 
 // nameWithHonorific returns a person's form of address, name and position, starting in lower case: "đồng chí Nguyễn
-// Văn Hùng, Chủ tịch UBND xã". It returns "" for an unknown person. A meeting's form of address does not make guests
-// comrades, and makes only members deputies. Everybody else gets their recorded form of address, or none.
+// Văn Hùng, Chủ tịch UBND xã". It returns "" for an unknown person.
 func (s MeetingData) nameWithHonorific(p record.Person) string {
-	name := p.Honorific.Before(p.Name)
-	switch form := cmp.Or(s.Meeting.Address, meeting.Comrade); {
+	name := s.addressedName(p)
+	if name == "" || (s.addressOf(p) == meeting.Deputy && plainDeputy.MatchString(p.FullPosition())) {
+		return name
+	}
+	return withPosition(name, p.FullPosition())
+}
+
+// addressedName is like nameWithHonorific, without the position.
+func (s MeetingData) addressedName(p record.Person) string {
+	switch form := s.addressOf(p); {
 	case p.Name == "":
 		return ""
-	case p.HasNoAccount && (p.Honorific != "" || p.Position == ""): // a citizen, or one whose form of address the secretary typed
-	case form == meeting.Comrade && !p.IsGuest():
-		name = "đồng chí " + p.Name
-	case form == meeting.Deputy && p.Member:
-		name = "đại biểu " + p.Name
-		if plainDeputy.MatchString(p.FullPosition()) {
-			return name
-		}
+	case form == meeting.Comrade:
+		return "đồng chí " + p.Name
+	case form == meeting.Deputy:
+		return "đại biểu " + p.Name
 	}
 
-	return withPosition(name, p.FullPosition())
+	return p.Honorific.Before(p.Name)
+}
+
+// addressOf takes the sector from the roster if the meeting was held before it was confirmed.
+func (s MeetingData) addressOf(p record.Person) meeting.FormOfAddress {
+	if p.Sector == roster.NoSector {
+		p.Sector = p.WithDetailsOf(s.Office.People[p.Person]).Sector
+	}
+	return p.AddressIn(s.Meeting.Address)
 }
 
 // capitalizedNameWithHonorific returns the same text as nameWithHonorific, but capitalized for the start of a

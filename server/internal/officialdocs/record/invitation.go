@@ -20,6 +20,8 @@ type Invitation struct {
 	Chair Person
 	// Invitees are the other people who are expected to reply, in order of precedence.
 	Invitees []Person
+	// Secretaries are in order of precedence.
+	Secretaries []Person
 	// Units are the invited units, sorted by name.
 	Units []InvitedUnit
 	// Agenda omits postponed and withdrawn items.
@@ -32,15 +34,19 @@ type InvitedUnit struct {
 	meeting.UnitInvitation
 }
 
-// PlannedItem is an agenda item in an invitation. A restricted item has no title and no unit.
+// PlannedItem is an agenda item in an invitation. A restricted item has only its ID and its number.
 type PlannedItem struct {
 	ID                  meeting.ItemID
 	Number, Title, Unit string
 	Restricted          bool
+	// Submitter was asked to hand in the documents by the day Due (2006-01-02). Both are zero if nobody was.
+	Submitter Person
+	Due       string
 }
 
 // BuildPlannedMeeting returns a partial record that has only the description, the people and the invitation. It builds
-// the record from the current state and needs no event log. It uses only data that all participants may see.
+// the record from the current state and needs no event log. It uses only data that all participants may see,
+// and the requests for the documents of unrestricted items, which the invitation announces.
 func BuildPlannedMeeting(s meeting.State) Meeting {
 	return Meeting{
 		Description: s.Description,
@@ -59,6 +65,10 @@ func invitationOf(s, latest meeting.State) Invitation {
 	}
 
 	for _, p := range sortPeopleByPrecedence(s.People) {
+		if p.HasRole(meeting.Secretary) {
+			out.Secretaries = append(out.Secretaries, p)
+		}
+
 		switch {
 		case out.Chair.Person == "" && p.HasRole(meeting.Chair):
 			out.Chair = p
@@ -85,6 +95,10 @@ func invitationOf(s, latest meeting.State) Invitation {
 		if !planned.Restricted {
 			planned.Title = s.ItemDetails(id).Title
 			planned.Unit = s.ItemDetails(id).Unit
+			if request := s.Secretariat[id].SubmissionRequest; s.IsSubmitter(request.From, id) {
+				planned.Submitter = s.People[request.From]
+				planned.Due = request.Due
+			}
 		}
 		out.Agenda = append(out.Agenda, planned)
 	}

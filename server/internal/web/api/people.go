@@ -130,6 +130,7 @@ func (h *PeopleHandler) setPerson(r httpx.Request, body roster.Person) (out rost
 	}
 
 	existing.Order = body.Order
+	existing.Sector = body.Sector
 	existing.Admin = body.Admin
 	existing.Roles = body.Roles // these are local to each room
 

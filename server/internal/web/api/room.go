@@ -49,6 +49,7 @@ func (h *RoomHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.SetEmblem, h.setEmblem, httpx.Route{Summary: "Replace the emblem"})
 	httpx.Handle(r, protocol.SaveGroup, h.setGroup, httpx.Route{Summary: "Save a group of participants"})
 	httpx.Handle(r, protocol.DeleteGroup, h.removeGroup, httpx.Route{Summary: "Delete a group of participants"})
+	httpx.Handle(r, protocol.ConfirmPrecedence, h.confirmPrecedence, httpx.Route{Summary: "Confirm ranks, titles and standing groups"})
 	httpx.Handle(r, protocol.SaveVotingRule, h.setVotingRule, httpx.Route{Summary: "Save a voting rule"})
 	httpx.Handle(r, protocol.DeleteVotingRule, h.removeVotingRule, httpx.Route{Summary: "Delete a voting rule"})
 	httpx.Handle(r, protocol.SaveDaysOff, h.setDaysOff, httpx.Route{Summary: "Save a year's holiday schedule"})
@@ -116,6 +117,10 @@ func (h *RoomHandler) removeVotingRule(r httpx.Request) error {
 func (h *RoomHandler) setGroup(r httpx.Request, body roster.Group) error {
 	body.ID = roster.GroupID(r.PathValue("group"))
 	return changeRoster(r, h.Registry, roster.SetGroup{Group: body})
+}
+
+func (h *RoomHandler) confirmPrecedence(r httpx.Request, body roster.ConfirmPrecedence) error {
+	return changeRoster(r, h.Registry, body)
 }
 
 // removeGroup deletes a saved group of participants.

@@ -1,0 +1,142 @@
+package generator
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"phonghop/server/internal/officialdocs/decree30"
+	"phonghop/server/internal/officialdocs/record"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/text"
+)
+
+// namedGroup is a body or an official group, whose name a document prints in place of its people.
+type namedGroup struct {
+	listEntry
+	people []meeting.PersonID
+}
+
+// officialGroups returns the saved groups that documents print by name, the largest first.
+func (s MeetingData) officialGroups() (out []namedGroup) {
+	for _, id := range slices.Sorted(maps.Keys(s.Office.Groups)) {
+		if g := s.Office.Groups[id]; g.IsOfficial {
+			out = append(out, namedGroup{listEntry{"group " + string(id), g.Name}, s.Office.GroupPeople(id)})
+		}
+	}
+
+	slices.SortStableFunc(out, func(a, b namedGroup) int { return len(b.people) - len(a.people) })
+	return out
+}
+
+// membersOf returns a body's members on the planned day. It has no people if the body has only its Chairman, as after the setup.
+func (s MeetingData) membersOf(b org.Body) namedGroup {
+	day := s.Office.Day
+	if starts := s.Meeting.Invitation.Starts; !starts.IsZero() {
+		day = org.DateOf(starts)
+	}
+
+	out := namedGroup{listEntry: listEntry{"body " + string(b.ID), s.recipientName(official.Invitation, org.Recipient{Body: b.ID})}}
+	for _, m := range s.Office.Org.MembersOn(b.ID, day) {
+		if !s.Office.RemovedPersonIDs[m.Person] {
+			out.people = append(out.people, m.Person)
+		}
+	}
+
+	if len(out.people) < 2 {
+		out.people = nil
+	}
+
+	return out
+}
+
+// invitedGroups returns the groups that may stand for invitees, in the order in which they are tried: the meeting's body, the Council
+// or the Committee, and the official groups.
+func (s MeetingData) invitedGroups() []namedGroup {
+	out := []namedGroup{s.membersOf(s.Office.Org.Bodies[s.Meeting.Body])}
+	for _, b := range s.Office.Org.SortedBodies() {
+		if !b.Dissolved && (b.IsCouncil || b.IssuesForOtherMeetings) {
+			out = append(out, s.membersOf(b))
+		}
+	}
+	return append(out, s.officialGroups()...)
+}
+
+// inviteeEntries lists who is invited: the meeting's body, then groups and the remaining people by rank, then units (SPEC [O30]).
+// A group is named only if all its people are invited.
+func (s MeetingData) inviteeEntries() []listEntry {
+	plan := s.Meeting.Invitation
+	// A unit stands for the people whom it adds, so that its answer does not change an invitation that has been issued.
+	people := slices.DeleteFunc(slices.Clone(plan.Invitees), func(p record.Person) bool {
+		return slices.ContainsFunc(plan.Units, func(u record.InvitedUnit) bool { return slices.Contains(u.Added, p.Person) })
+	})
+	slices.SortStableFunc(people, func(a, b record.Person) int { return text.ComparePrecedence(a.Order, b.Order) })
+
+	isInvited := map[meeting.PersonID]bool{plan.Chair.Person: true}
+	for _, p := range slices.Concat(people, plan.Secretaries) {
+		isInvited[p.Person] = true
+	}
+
+	groups := slices.DeleteFunc(s.invitedGroups(), func(g namedGroup) bool {
+		return slices.ContainsFunc(g.people, func(id meeting.PersonID) bool { return !isInvited[id] })
+	})
+
+	var out []listEntry
+	for _, p := range people {
+		entry := listEntry{"person " + string(p.Person), s.capitalizedNameWithHonorific(p)}
+		if at := slices.IndexFunc(groups, func(g namedGroup) bool { return slices.Contains(g.people, p.Person) }); at >= 0 {
+			entry = groups[at].listEntry
+		}
+
+		switch {
+		case slices.Contains(out, entry):
+		case entry.id == "body "+string(s.Meeting.Body):
+			out = slices.Insert(out, 0, entry)
+		default:
+			out = append(out, entry)
+		}
+	}
+
+	for _, u := range plan.Units {
+		out = append(out, listEntry{"unit " + string(u.ID), "Đại diện " + u.Name})
+	}
+
+	return out
+}
+
+// preparationText says who prepares an item, and by when. It is "" if that is not recorded.
+func (s MeetingData) preparationText(item record.PlannedItem) string {
+	due, err := time.Parse(time.DateOnly, item.Due)
+	switch {
+	case err != nil && item.Unit == "":
+		return ""
+	case err != nil:
+		return item.Unit + " chuẩn bị"
+	case item.Unit == "":
+		return s.nameWithHonorific(item.Submitter) + " chuẩn bị, gửi tài liệu chậm nhất " + datefmt.LongDate(due)
+	}
+
+	return item.Unit + " chuẩn bị; " + s.addressedName(item.Submitter) + " gửi tài liệu chậm nhất " + datefmt.LongDate(due)
+}
+
+// contactBlocks says whom to call: the first of the secretaries, and the number that the issuer has recorded. It never prints a
+// person's own number, which is private.
+func (s MeetingData) contactBlocks(kind official.Kind, secretaries []record.Person) []decree30.Block {
+	whom := ""
+	if len(secretaries) > 0 {
+		whom = s.nameWithHonorific(secretaries[0])
+	}
+
+	if phone := s.issuing(kind).Phone; phone != "" {
+		whom = withPosition(cmp.Or(whom, s.issuerName(kind)), "điện thoại "+phone)
+	}
+	if whom == "" {
+		return nil
+	}
+
+	return []decree30.Block{paragraphPart("contact", "Khi cần trao đổi, đề nghị liên hệ "+whom+".")}
+}

@@ -1,0 +1,204 @@
+package generator
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"phonghop/server/internal/officialdocs/decree30"
+	"phonghop/server/internal/officialdocs/record"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/text"
+)
+
+// noticeOpening states when and where the sittings were held, who presided and who attended (SPEC [O33]).
+func (s MeetingData) noticeOpening(sittings []record.Sitting) []decree30.Block {
+	day := func(x record.Sitting) string { return datefmt.LongDate(x.Started.In(s.Zone)) }
+	differs := func(a, b record.Sitting) bool {
+		return a.Place != b.Place || s.joinPeople(chairsOf(a), "") != s.joinPeople(chairsOf(b), "")
+	}
+
+	first := sittings[0]
+	attendance := s.noticeAttendanceText(first)
+	isUnlikeFirst := func(x record.Sitting) bool { return differs(x, first) || s.noticeAttendanceText(x) != attendance }
+	if len(sittings) == len(s.Meeting.Sittings) && !slices.ContainsFunc(sittings, isUnlikeFirst) {
+		var days []string
+		for _, x := range sittings {
+			days = append(days, day(x))
+		}
+		return []decree30.Block{decree30.Paragraph(s.presidingText(joinWithAnd(slices.Compact(days)), first) + attendance + ".")}
+	}
+
+	whole := func(x record.Sitting) string {
+		return fmt.Sprintf("%s (buổi %d)%s.", s.presidingText(day(x), x), x.Number, s.noticeAttendanceText(x))
+	}
+
+	out := []decree30.Block{decree30.Paragraph(whole(first))}
+	for i, x := range sittings[1:] {
+		sentence := fmt.Sprintf("Buổi %d họp %s%s.", x.Number, day(x), s.noticeAttendanceText(x))
+		if differs(x, sittings[i]) {
+			sentence = whole(x)
+		}
+		out = append(out, paragraphPart(fmt.Sprint("sitting ", x.Number), sentence))
+	}
+
+	return out
+}
+
+func (s MeetingData) presidingText(when string, sitting record.Sitting) string {
+	out := capitalize(when) + ", "
+	if sitting.Place != "" {
+		out += "tại " + sitting.Place + ", "
+	}
+	return out + s.joinPeople(chairsOf(sitting), " và ") + " chủ trì " + titleAsNoun(s.Meeting.Title)
+}
+
+// noticeAttendanceText names the bodies that attended, after a full stop. It is empty for a restricted item, because some
+// attendees were not in its audience.
+func (s MeetingData) noticeAttendanceText(sitting record.Sitting) string {
+	if s.Item != "" {
+		return ""
+	}
+
+	var parts []string
+	if sitting.MemberCount > 0 {
+		members := fmt.Sprintf(s.terms("%d/%d thành viên "), sitting.MembersAttending, sitting.MemberCount)
+		parts = append(parts, strings.TrimSpace(members+s.Office.Org.Bodies[s.Meeting.Body].Name))
+	}
+
+	others := sitting.Unnamed
+	for _, a := range s.guestsInNotice(sitting) {
+		switch name := s.delegationOf(a, sitting); {
+		case name == "":
+			others++
+		case !slices.Contains(parts, name):
+			parts = append(parts, name)
+		}
+	}
+
+	list := strings.Join(parts, "; ")
+	switch {
+	case others > 0 && list == "":
+		list = fmt.Sprintf("%d người", others)
+	case others > 0:
+		list += fmt.Sprintf(" và %d người khác", others)
+	case list == "":
+		return ""
+	}
+
+	return ". Dự họp có " + list
+}
+
+// guestsInNotice returns, by rank, who attended other than as a member, chair or secretary. It omits a guest who came only for
+// restricted items, whose unit would tell what these were about.
+func (s MeetingData) guestsInNotice(sitting record.Sitting) (out []record.Person) {
+	for _, a := range sitting.Attendees {
+		presided := slices.ContainsFunc(sitting.Chairs, func(p record.Person) bool { return p.Person == a.Person })
+		heardOpenItem := !a.HasRole(meeting.Guest) || slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool {
+			return !i.Restricted && slices.Contains(i.Sittings, sitting.Number) && slices.Contains(i.Audience, a.Person)
+		})
+		if a.Attended && !a.Member && !presided && !a.HasRole(meeting.Secretary) && heardOpenItem {
+			out = append(out, a.Participant)
+		}
+	}
+
+	return out
+}
+
+// delegationOf returns for whom a guest attended: an official group, a unit, or else the guest's own office. It is "" for a person
+// without a position.
+func (s MeetingData) delegationOf(p record.Person, sitting record.Sitting) string {
+	for _, g := range s.officialGroups() {
+		switch {
+		case !slices.Contains(g.people, p.Person):
+		case slices.ContainsFunc(g.people, func(id meeting.PersonID) bool { return !sitting.Attendee(id).Attended }):
+			return "đại diện " + g.text
+		default:
+			return g.text
+		}
+	}
+
+	switch {
+	case s.unitOf(p) != "":
+		return "đại diện " + p.Unit
+	case p.Position != "":
+		return s.nameWithHonorific(p)
+	}
+
+	return ""
+}
+
+// unitOf returns the unit for which a person speaks, or "" if that is the body's own.
+func (s MeetingData) unitOf(p record.Person) string {
+	if p.Unit == s.Office.Org.Units[s.Office.Org.IssuingBody(s.Meeting.Body).Unit].Name {
+		return ""
+	}
+	return p.Unit
+}
+
+// maxReportersNamed is how many reporters the lead-in of a notice names.
+const maxReportersNamed = 3
+
+// noticeLeadIn introduces the conclusions. It mentions reports, opinions and a conclusion only if the record has them.
+func (s MeetingData) noticeLeadIn(items []record.Item) string {
+	var reporters []string
+	hasOpinions := false
+	hasConclusion := false
+	for _, item := range items {
+		from := cmp.Or(item.Unit, s.unitOf(item.Reporter), s.addressedName(item.Reporter))
+		if item.Reporter.Name != "" && !slices.Contains(reporters, from) {
+			reporters = append(reporters, from)
+		}
+
+		hasConclusion = hasConclusion || item.Conclusion.Text != ""
+		notDelegates := []meeting.PersonID{"", item.Reporter.Person, item.Chair.Person}
+		hasOpinions = hasOpinions || slices.ContainsFunc(item.Entries, func(e record.Entry) bool {
+			return e.Speech != nil && !slices.Contains(notDelegates, e.Speech.Speaker.Person)
+		})
+	}
+
+	var heard []string
+	if len(reporters) > maxReportersNamed {
+		heard = append(heard, "các báo cáo")
+	} else if len(reporters) > 0 {
+		heard = append(heard, "báo cáo của "+joinWithAnd(reporters))
+	}
+	if hasOpinions {
+		heard = append(heard, "ý kiến của các đại biểu")
+	}
+
+	opening := "Sau khi nghe " + strings.Join(heard, ", ")
+	switch {
+	case len(heard) == 0 && !hasConclusion:
+		return "Kết quả xem xét các nội dung như sau:"
+	case len(heard) == 0:
+		opening = "Sau khi xem xét các nội dung"
+	case !hasConclusion:
+		return opening + s.terms(", phiên họp có kết quả như sau:")
+	}
+
+	if chairs := chairsOf(s.Meeting.Sittings...); len(chairs) == 1 {
+		return opening + ", " + s.nameWithHonorific(s.Meeting.Sittings[len(s.Meeting.Sittings)-1].LastChair()) + " kết luận như sau:"
+	}
+
+	return opening + ", chủ tọa kết luận như sau:"
+}
+
+// joinWithAnd returns "a, b và c".
+func joinWithAnd(parts []string) string {
+	if len(parts) < 2 {
+		return strings.Join(parts, "")
+	}
+	return strings.Join(parts[:len(parts)-1], ", ") + " và " + parts[len(parts)-1]
+}
+
+// aboutTitle returns a title in the form of a notice's heading: "Về kế hoạch …".
+func aboutTitle(title string) string {
+	lower := text.LowerFirst(title)
+	if rest, ok := strings.CutPrefix(lower, "v/v "); ok {
+		return "Về việc " + text.LowerFirst(rest)
+	}
+	return "Về " + strings.TrimPrefix(lower, "về ")
+}
