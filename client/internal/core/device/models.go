@@ -75,6 +75,7 @@ type PersonRow struct {
 	Roles roster.RoleList
 	// Precedence is the rank in the order of precedence; lower values come first, and 0 (no rank) last.
 	Precedence int
+	Sector     roster.Sector
 }
 
 // FullPosition returns the position with its unit.
@@ -90,6 +91,7 @@ func (p PersonRow) Person() roster.Person {
 		Position:  p.Position,
 		Unit:      p.Unit,
 		Order:     p.Precedence,
+		Sector:    p.Sector,
 		Admin:     p.IsAdmin,
 		Roles:     p.Roles,
 	}
@@ -156,5 +158,6 @@ func NewPersonRow(p roster.Person) PersonRow {
 		IsAdmin:     p.Admin,
 		Roles:       p.Roles,
 		Precedence:  p.Order,
+		Sector:      p.Sector,
 	}
 }

@@ -14,8 +14,9 @@ import (
 
 // Group is a saved group of participants.
 type Group struct {
-	ID   roster.GroupID
-	Name string
+	ID         roster.GroupID
+	Name       string
+	IsOfficial bool
 	// Participants have a person ID and roles, but no name. People who have left the roster are omitted.
 	Participants []meeting.Participant
 }
@@ -34,7 +35,7 @@ func (svc *RoomService) Groups() []Group {
 	room := svc.device.SessionView().Roster
 	var groups []Group
 	for _, saved := range room.Groups {
-		g := Group{ID: saved.ID, Name: saved.Name}
+		g := Group{ID: saved.ID, Name: saved.Name, IsOfficial: saved.IsOfficial}
 		for _, m := range saved.Members {
 			if _, ok := room.People[m.Person]; ok {
 				g.Participants = append(g.Participants, participantOf(m))
@@ -80,8 +81,8 @@ func groupMemberOf(p meeting.Participant) roster.GroupMember {
 
 // SaveGroup saves participants and their roles as a group, and replaces a group of the same name. It omits stand-ins,
 // who attend only one meeting, and people who have left the roster. done is called once, on any goroutine.
-func (svc *RoomService) SaveGroup(name string, participants []meeting.Participant, done func(error)) {
-	g := roster.Group{ID: roster.GroupID(uuid.NewString()), Name: name}
+func (svc *RoomService) SaveGroup(name string, isOfficial bool, participants []meeting.Participant, done func(error)) {
+	g := roster.Group{ID: roster.GroupID(uuid.NewString()), Name: name, IsOfficial: isOfficial}
 	for _, old := range svc.Groups() {
 		if old.Name == name {
 			g.ID = old.ID

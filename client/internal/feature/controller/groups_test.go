@@ -26,11 +26,12 @@ func TestSavedGroupsSurviveRestart(t *testing.T) {
 	}
 	errs := make(chan error, 1)
 	done := func(err error) { errs <- err }
-	secretary.RoomAdmin.SaveGroup("Ủy ban", want[:1], done)
+	secretary.RoomAdmin.SaveGroup("Ủy ban", false, want[:1], done)
 	secretary.mustSucceed(<-errs)
 	secretary.waitFor("the group", func() bool { return len(secretary.RoomAdmin.Groups()) == 1 })
 	secretary.RoomAdmin.SaveGroup(
 		"Ủy ban",
+		false,
 		append(want[:2:2], meeting.Participant{Person: people[2].ID, StandInFor: people[0].ID}, meeting.Participant{Person: "removed"}),
 		done,
 	)

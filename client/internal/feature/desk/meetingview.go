@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/roster"
 )
 
 func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceTime time.Time) MeetingEditorView {
@@ -316,7 +315,7 @@ func (out *MeetingEditorView) countParticipant(p meeting.Participant) {
 func (c meetingContext) checkGuestHonorifics() PublishProblem {
 	out := PublishProblem{MessageKey: "desk.lacking_honorific"}
 	for _, p := range c.State.People {
-		if p.IsGuest() && p.Honorific == roster.NoHonorific {
+		if p.LacksHonorific(c.State.Address) {
 			out.Count++
 		}
 	}

@@ -117,11 +117,14 @@ func Detect(pasted string) bool {
 	return s.hasHeader && len(s.rows) > 0
 }
 
-// isFurtherList reports whether the table gives number 1 to another person than the roster does. Its people then rank
-// after the roster's.
+// isFurtherList reports whether the table gives number 1 to another person than the roster does, or the roster has
+// confirmed ranks. Its people then rank after the roster's.
 func (s sheet) isFurtherList(room admin.PeopleView) bool {
 	first := slices.IndexFunc(s.rows, func(row []string) bool { return s.parseRow(row).Person.Order == 1 })
 	for _, p := range room.People {
+		if p.Sector != roster.NoSector {
+			return true
+		}
 		if first >= 0 && p.Precedence == 1 && roster.PersonKey(p.Name) != roster.PersonKey(s.parseRow(s.rows[first]).Person.Name) {
 			return true
 		}

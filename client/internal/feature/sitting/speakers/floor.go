@@ -8,7 +8,6 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/roster"
 )
 
 // SpeakerQueueView is the view model of the current speaker and the speaker queue of the running item.
@@ -62,19 +61,6 @@ type WaitingSpeaker struct {
 	Topic string
 	floor.SpeakingStats
 	FormOfAddress meeting.FormOfAddress
-}
-
-// formOfAddress returns how the chair addresses p. A guest need not be a Party member, and is called "comrade" only if
-// that is recorded.
-func formOfAddress(s meeting.State, p meeting.Participant) meeting.FormOfAddress {
-	form := cmp.Or(s.Address, meeting.Comrade)
-	switch {
-	case form == meeting.Comrade && p.IsGuest() && p.Honorific != roster.Comrade:
-		return meeting.Deputy
-	case form == meeting.Deputy && !p.Member: // in a council, only the elected are deputies
-		return meeting.SirMadam
-	}
-	return form
 }
 
 // Floor returns the floor view of a meeting.
@@ -144,7 +130,7 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 			Kind:          w.Kind,
 			Topic:         w.Topic,
 			SpeakingStats: spoken[w.Person],
-			FormOfAddress: formOfAddress(s, p),
+			FormOfAddress: p.AddressIn(s.Address),
 		})
 	}
 

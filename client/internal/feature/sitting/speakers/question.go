@@ -117,7 +117,7 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 			Addressee:      agenda.PersonRowOf(to),
 			Text:           q.Text,
 			State:          q.State,
-			FormOfAddress:  formOfAddress(s, to),
+			FormOfAddress:  to.AddressIn(s.Address),
 			OtherItem:      otherItem,
 			AskedByUser:    q.Asker == c.Me,
 			BeingAnswered:  content.Floor.IsBeingAnswered(q.Question),

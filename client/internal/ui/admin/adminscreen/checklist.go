@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/admin/precedence"
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/admin/serverstatus"
 	"phonghop/client/internal/ui/admin/units"
@@ -66,7 +67,7 @@ type row struct {
 
 // checklist returns the rows in this order: failed checks, pending tasks (in setup order), passed checks.
 func checklist(f facts) []row {
-	rows := []row{f.people(), f.office(), f.bodies()}
+	rows := append([]row{f.people(), f.office(), f.bodies()}, f.precedenceRows()...)
 	if f.isAdministrator {
 		rows = slices.Concat(rows, f.mailRows(), f.backupRows(), f.deviceRows(), f.alertRows(), f.healthRows())
 	} else { // only an administrator can fix these
@@ -147,6 +148,18 @@ func (f facts) bodies() row {
 	}
 
 	return done("bodies.title", i18n.JoinWithDots(names...), "bodies")
+}
+
+// precedenceRows waits for the office's setup, because the page adds recipients to its defaults.
+func (f facts) precedenceRows() []row {
+	count := precedence.CountUnconfirmed(f.room)
+	if count == 0 || len(f.room.Org.IssuingBody("").Documents) == 0 {
+		return nil
+	}
+
+	r := step("precedence.step", "precedence.help", "common.open", "precedence")
+	r.detail = i18n.N("precedence.unconfirmed", count)
+	return []row{r}
 }
 
 func (f facts) check(id string) protocol.HealthCheck {

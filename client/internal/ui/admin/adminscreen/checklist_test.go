@@ -21,10 +21,10 @@ func check(id, state, summary, advice string) protocol.HealthCheck {
 // readyOffice returns the facts of an office that has finished its setup.
 func readyOffice() facts {
 	room := roster.State{People: map[roster.PersonID]roster.Person{
-		"an":   {ID: "an", Kind: roster.KindPerson},
-		"lan":  {ID: "lan", Kind: roster.KindPerson},
-		"hanh": {ID: "hanh", Kind: roster.KindPerson},
-		"chi":  {ID: "chi", Kind: roster.KindPerson},
+		"an":   {ID: "an", Kind: roster.KindPerson, Sector: roster.CommitteeSector},
+		"lan":  {ID: "lan", Kind: roster.KindPerson, Sector: roster.CommitteeSector},
+		"hanh": {ID: "hanh", Kind: roster.KindPerson, Sector: roster.CommitteeSector},
+		"chi":  {ID: "chi", Kind: roster.KindPerson, Sector: roster.CommitteeSector},
 	}}
 
 	office := official.Office{Level: official.Commune, Place: "Tân Minh", Chairman: "an", CouncilChairman: "an", HeadOfOffice: "lan"}
@@ -101,7 +101,7 @@ func TestEachProblemHasOneRowWithItsCure(t *testing.T) {
 		}, nil},
 		"signer has left": {func(f *facts) {
 			delete(f.room.People, f.room.Org.IssuingBody("").Documents["notice"].Signer)
-			f.room.People["an"] = roster.Person{ID: "an"}
+			f.room.People["an"] = roster.Person{ID: "an", Sector: roster.CommitteeSector}
 		}, []remedy{"documents"}},
 		"mail refused": {warn("mail"), []remedy{"mail"}},
 		"disk":         {warn("disk"), []remedy{readAdvice}},
@@ -154,5 +154,18 @@ func TestCommandsAndPathsAreOnlyInTheAdvice(t *testing.T) {
 		if r.title != c.title || r.detail != c.detail || r.advice != c.summary+"\n"+c.advice || r.state != failed {
 			t.Errorf("row = %+v", r)
 		}
+	}
+}
+
+func TestChecklistAsksForThePrecedenceOfANewPerson(t *testing.T) {
+	f := readyOffice()
+	f.room.People["screen"] = roster.Person{ID: "screen", Kind: roster.KindProjector}
+	if got := openCures(f); len(got) != 0 {
+		t.Errorf("with a projector, cures = %q", got)
+	}
+
+	f.room.People["new"] = roster.Person{ID: "new", Kind: roster.KindPerson}
+	if got := openCures(f); !slices.Equal(got, []remedy{"precedence"}) {
+		t.Errorf("cures = %q", got)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/admin/erasefiles"
 	"phonghop/client/internal/ui/admin/identity"
 	"phonghop/client/internal/ui/admin/integrations"
+	"phonghop/client/internal/ui/admin/precedence"
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/admin/securityprofile"
 	"phonghop/client/internal/ui/admin/serverstatus"
@@ -75,6 +76,7 @@ func allTabs() tabList {
 		{"lists", "admin.office", "lists.title", secretary, func(s *Screen) view { return s.room.SuggestionLists() }},
 		{"people", "admin.people", "units.staff", administrator | secretary, func(s *Screen) view { return s.room.Roster() }},
 		{"units", "admin.people", "units.title", administrator | unitAdministrator, func(s *Screen) view { return s.units.Tree() }},
+		{"precedence", "admin.people", "precedence.title", administrator, func(s *Screen) view { return precedence.New(s.env, s.host) }},
 		{"bodies", "bodies.title", "bodies.title", administrator, func(s *Screen) view { return s.units.Bodies() }},
 		{"rules", "bodies.title", "rules.title", secretary, func(s *Screen) view { return s.rules.VotingRules() }},
 		{"halls", "admin.halls", "", secretary, func(s *Screen) view { return s.room.Halls() }},

@@ -123,6 +123,7 @@ func (x *personFields) applyRemoteChanges(base, current profile, contactsLoaded 
 
 	x.roles.show(shown)
 	x.honorific.Select(shown.Honorific)
+	x.sector.Select(shown.Sector)
 	if x.updateVisibility(contactsLoaded) {
 		x.form.Refresh()
 	}
@@ -167,6 +168,7 @@ func mergePerson(current, from, to roster.Person, ifUnchanged bool) roster.Perso
 	form.MergeField(&current.Position, from.Position, to.Position, ifUnchanged)
 	form.MergeField(&current.Unit, from.Unit, to.Unit, ifUnchanged)
 	form.MergeField(&current.Order, from.Order, to.Order, ifUnchanged)
+	form.MergeField(&current.Sector, from.Sector, to.Sector, ifUnchanged)
 	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
 	form.MergeField(&current.Until, from.Until, to.Until, ifUnchanged)
 

@@ -114,6 +114,7 @@ type personFields struct {
 	name, position, unit                         *form.Input
 	sortOrder                                    *form.Input
 	honorific                                    *deskui.IDDropDown[roster.Honorific]
+	sector                                       *deskui.IDDropDown[roster.Sector]
 	accountKind                                  *form.OptionGroup
 	kinds                                        []roster.Kind // of the options of accountKind
 	lastDay                                      *form.Input
@@ -154,6 +155,8 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 
 	x.honorific = deskui.NewHonorificDropDown(p.Honorific)
 	x.honorific.OnChanged = f.ScheduleAutosave
+	x.sector = deskui.NewSectorDropDown(p.Sector)
+	x.sector.OnChanged = f.ScheduleAutosave
 	x.addAccountKind(p.Person())
 	x.roles = newRoleField(p.Person(), func() {
 		f.Refresh()
@@ -169,7 +172,9 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		f.ScheduleAutosave()
 	}
 
-	f.NonTextControlValues = func() any { return []any{x.accountKind.SelectedIndex(), x.roles.selected(), x.honorific.Selected()} }
+	f.NonTextControlValues = func() any {
+		return []any{x.accountKind.SelectedIndex(), x.roles.selected(), x.honorific.Selected(), x.sector.Selected()}
+	}
 	return x
 }
 
@@ -245,6 +250,7 @@ func (x *personFields) objects() []fyne.CanvasObject {
 		x.position.Object(),
 		x.unit.Object(),
 		x.honorific.Field,
+		x.sector.Field,
 		x.sortOrder.Field,
 		x.contactSection,
 		x.accountKind.Object(i18n.T("desk.account")),
@@ -263,6 +269,7 @@ func (x *personFields) readPerson(id meeting.PersonID) roster.Person {
 		Position:  x.position.Value(),
 		Unit:      x.unit.Value(),
 		Order:     order,
+		Sector:    x.sector.Selected(),
 	}.WithRoles(x.roles.selected()...)
 	if p.Kind != roster.KindPerson {
 		p = p.WithRoles()
@@ -290,7 +297,7 @@ func (rp *Pages) addToRoster() {
 	x.form.Save = func() error {
 		p := x.readPerson("")
 		code := pin.Value()
-		if x.sortOrder.Value() == "" { // otherwise the person would come before the chairman
+		if x.sortOrder.Value() == "" && p.Sector == roster.NoSector { // the server places a person who has a sector
 			for _, other := range rp.roster().People {
 				p.Order = max(p.Order, min(other.Precedence+10, roster.MaxOrder))
 			}

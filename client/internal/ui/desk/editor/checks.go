@@ -103,7 +103,7 @@ func (ed *Editor) fixPublishProblem(c desk.PublishProblem) {
 // openGuestWithoutHonorific opens the form of the first such guest, or says who can fill it in.
 func (ed *Editor) openGuestWithoutHonorific() {
 	people := ed.Meeting.View.People
-	at := slices.IndexFunc(people, func(p desk.ParticipantRow) bool { return p.IsGuest() && p.Honorific == "" })
+	at := slices.IndexFunc(people, func(p desk.ParticipantRow) bool { return p.LacksHonorific(ed.Meeting.View.FormOfAddress) })
 	if at >= 0 && !ed.room.OpenPersonForm(people[at].Person) {
 		ed.Meeting.SetNotice(i18n.T("desk.honorific_help", people[at].Name))
 	}

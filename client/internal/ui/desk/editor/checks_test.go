@@ -72,6 +72,9 @@ func TestEveryCheckLeadsToItsCure(t *testing.T) {
 
 func TestGuestWithoutFormOfAddressLeadsToTheStaffList(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
+		guest := r.Roster().People[apptest.Guest]
+		guest.Sector = roster.PrivateSector
+		r.ChangeRoster(roster.SetPerson{Person: guest})
 		r.DraftMeeting()
 		second := meeting.Participant{Person: apptest.Reporter, Roles: []meeting.Role{meeting.Secretary}, Member: true}
 		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: second})

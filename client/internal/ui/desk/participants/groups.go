@@ -1,6 +1,8 @@
 package participants
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/admin"
@@ -67,8 +69,19 @@ func (pp *Pages) openSaveGroupForm(people []desk.ParticipantRow) {
 		participants[i] = p.Participant
 	}
 
+	official := form.NewOptionGroup(true, []string{i18n.T("groups.official")})
+	onChanged := name.Field.OnChanged
+	name.Field.OnChanged = func(typed string) { // a group that is replaced stays official, unless the user says otherwise
+		if slices.ContainsFunc(pp.env.RoomAdmin.Groups(), func(g admin.Group) bool { return g.IsOfficial && g.Name == name.Value() }) {
+			official.Set(0, true)
+		}
+		if onChanged != nil {
+			onChanged(typed)
+		}
+	}
+
 	f.Save = func() error {
-		pp.env.RoomAdmin.SaveGroup(name.Value(), participants, f.BeginRequest(func() {
+		pp.env.RoomAdmin.SaveGroup(name.Value(), official.Selected[0], participants, f.BeginRequest(func() {
 			pp.meeting.ShowUndoNotice(i18n.T("groups.saved", name.Value()))
 		}))
 		return nil
@@ -79,5 +92,6 @@ func (pp *Pages) openSaveGroupForm(people []desk.ParticipantRow) {
 		i18n.T("common.save"),
 		widget.NewText(i18n.T("groups.save_help", i18n.N("desk.audience_count", len(people))), widget.StyleBody),
 		name.Object(),
+		official.Object(i18n.T("groups.in_documents")),
 	)
 }

@@ -132,8 +132,8 @@ func (v *Page) buildHeader() fyne.CanvasObject {
 var greetingKeys = map[roster.Honorific]string{roster.Sir: "home.greeting_sir", roster.Madam: "home.greeting_madam",
 	roster.Comrade: "home.greeting_comrade"}
 
-// greeting uses the form of address of the next meeting, or else of the last one. A guest, and a person
-// without meetings, gets their recorded honorific or none.
+// greeting uses the form of address of the next meeting, or else of the last one. A person without meetings
+// gets their recorded honorific or none.
 func (v *Page) greeting() string {
 	me := v.data.Meetings.Me
 	m := v.data.Next
@@ -141,10 +141,10 @@ func (v *Page) greeting() string {
 		m.MeetingRow = past[0]
 	}
 
-	switch isGuest := m.IsGuest || slices.Contains(m.Roles, meeting.Guest); { // a meeting that is not loaded has only the roles
-	case m.FormOfAddress == meeting.Deputy && m.IsMember: // a council's staff are not deputies
+	switch form := (meeting.Participant{Member: m.IsMember}).WithDetailsOf(me.Person()).AddressIn(m.FormOfAddress); {
+	case form == meeting.Deputy:
 		return i18n.T("home.greeting_deputy", me.Name)
-	case m.ID != "" && cmp.Or(m.FormOfAddress, meeting.Comrade) == meeting.Comrade && !isGuest:
+	case form == meeting.Comrade && m.ID != "":
 		return i18n.T("home.greeting_comrade", me.Name)
 	}
 

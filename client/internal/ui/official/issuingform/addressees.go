@@ -50,12 +50,12 @@ func AddresseesText(all []protocol.Addressee, mail bool) string {
 	return text
 }
 
-// UnreachedText names the units and bodies among the recipients that have no account on a day. It is empty if there are none.
+// UnreachedText names the units, groups and bodies among the recipients that have no account on a day. It is empty if there are none.
 func UnreachedText(room roster.State, value org.Issuing, day org.Date) string {
 	isInRoster := func(id roster.PersonID) bool { return !room.RemovedPersonIDs[id] }
 	var names string
 	for _, r := range value.Recipients {
-		if !r.Participants && r.Person == "" && !slices.ContainsFunc(room.Org.AccountsOf(r, day), isInRoster) {
+		if !r.Participants && r.Person == "" && !slices.ContainsFunc(room.AccountsOf(r, day), isInRoster) {
 			names = i18n.Join("; ", names, recipientName(room, r))
 		}
 	}

@@ -3,6 +3,8 @@
 package issuingform
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -32,6 +34,8 @@ type Editor struct {
 	recipients    []recipientFields
 	recipientList *pane.Component
 	needsSymbol   bool
+	kind          official.Kind
+	phone         *form.Input // nil for a kind that names nobody to call
 }
 
 type capacityFields struct {
@@ -68,7 +72,7 @@ func (c choice[T]) value() (v T) {
 // New adds the fields for a value to f, and sets its NonTextControlValues and ValidateAcrossFields. The caller opens
 // the form with Objects, and reads Value in its Save.
 func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing) *Editor {
-	e := &Editor{form: f, room: room, recipientList: pane.NewComponent(), needsSymbol: kind.IsNumbered()}
+	e := &Editor{form: f, room: room, kind: kind, recipientList: pane.NewComponent(), needsSymbol: kind.IsNumbered()}
 	issuers := slices.DeleteFunc(room.Org.Descendants(""), func(id org.UnitID) bool {
 		return !room.Org.Units[id].IsIssuer() && id != value.Issuer
 	})
@@ -85,6 +89,10 @@ func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing)
 	})
 
 	e.addCapacityFields(value.Capacity)
+	if kind == official.Invitation || kind == official.OpinionRequest {
+		e.phone = f.AddInput(i18n.T("issuer.phone"), "", value.Phone, false, org.MaxIssuingPhone)
+	}
+
 	e.signer.field.OnSelected = func(int) { e.lines[len(e.lines)-1].title.Field.SetText("") } // it was the previous signer's
 	e.issuer.field.OnSelected = func(int) {
 		if issuer := e.issuer.value(); issuer != value.Issuer {
@@ -94,7 +102,9 @@ func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing)
 	}
 
 	for _, r := range value.Recipients {
-		e.addRecipient(r)
+		if room.HasRecipient(org.Recipient{Group: r.Group}) {
+			e.addRecipient(r)
+		}
 	}
 
 	e.showRecipients()
@@ -240,6 +250,10 @@ func (e *Editor) possibleRecipients() []org.Recipient {
 		}
 	}
 
+	for _, id := range slices.Sorted(maps.Keys(e.room.Groups)) {
+		all = append(all, org.Recipient{Group: string(id)})
+	}
+
 	for _, id := range e.room.Org.Descendants("") {
 		if !e.room.Org.Units[id].Dissolved {
 			all = append(all, org.Recipient{Unit: id})
@@ -270,7 +284,11 @@ func (e *Editor) validate() bool {
 
 // Objects returns the fields in display order.
 func (e *Editor) Objects() []fyne.CanvasObject {
-	return append(e.ObjectsWithoutRecipients(), form.NewControlLabel(i18n.T("issuer.recipients")), e.recipientList.Object())
+	out := append(e.ObjectsWithoutRecipients(), form.NewControlLabel(i18n.T("issuer.recipients")), e.recipientList.Object())
+	if e.kind == official.Notice {
+		out = append(out, widget.NewText(i18n.T("issuer.task_units"), widget.StyleSecondary))
+	}
+	return out
 }
 
 // ObjectsWithoutRecipients is like Objects for a document whose recipients are fixed.
@@ -286,6 +304,10 @@ func (e *Editor) ObjectsWithoutRecipients() []fyne.CanvasObject {
 		out = append(out, pane.EqualColumnsOrStack(theme.Gap, 220, line.authority.field, line.title.Field))
 	}
 
+	if e.phone != nil {
+		out = append(out, e.phone.Field)
+	}
+
 	return out
 }
 
@@ -296,6 +318,10 @@ func (e *Editor) Value() org.Issuing {
 		if out.Signer != "" && line.title.Value() != "" {
 			out.Capacity = append(out.Capacity, org.CapacityLine{Authority: line.authority.value(), Title: line.title.Value()})
 		}
+	}
+
+	if e.phone != nil {
+		out.Phone = e.phone.Value()
 	}
 
 	for _, r := range e.recipients {
@@ -345,6 +371,8 @@ func recipientName(room roster.State, r org.Recipient) string {
 		return i18n.T("issuer.deputies_of", room.Org.Bodies[r.Body].Name)
 	case r.Body != "":
 		return i18n.T("issuer.members_of", room.Org.Bodies[r.Body].Name)
+	case r.Group != "":
+		return cmp.Or(room.Groups[roster.GroupID(r.Group)].Name, i18n.T("issuer.group_removed"))
 	case r.Unit != "":
 		return room.Org.Units[r.Unit].Name
 	case room.People[r.Person].ID == "":

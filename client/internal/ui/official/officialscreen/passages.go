@@ -283,6 +283,8 @@ type footerModel struct {
 	// passages need a choice, or are edits that 0.1.0 made in a conclusion.
 	passages []textedits.Passage
 	notes    []string
+	// absence is a passage to which the secretary can add the private reasons for absence.
+	absence textedits.Passage
 
 	item        meeting.ItemID
 	hasConflict bool
@@ -291,7 +293,7 @@ type footerModel struct {
 }
 
 func (m footerModel) isEmpty() bool {
-	return len(m.passages)+len(m.notes) == 0 && !m.hasConflict && m.refusal == ""
+	return len(m.passages)+len(m.notes) == 0 && !m.hasConflict && m.refusal == "" && m.absence.ID == ""
 }
 
 func (v *editor) footerOf(p part) footerModel {
@@ -307,6 +309,9 @@ func (v *editor) footerOf(p part) footerModel {
 	}
 
 	passage := p.passage()
+	if passage.WithReasons != "" && !passage.Edited {
+		m.absence = passage
+	}
 	if figures := passage.ChangedFigures(); passage.Edited && !passage.NeedsReview() && len(figures) > 0 {
 		m.notes = append(m.notes, i18n.T("official.changed_figures", strings.Join(figures, ", ")))
 	}
@@ -325,6 +330,12 @@ func (v *editor) buildFooter(m footerModel) fyne.CanvasObject {
 	column := widget.Column(6)
 	for _, note := range m.notes {
 		column.Add(widget.NewText(note, widget.StyleSecondary))
+	}
+
+	if p := m.absence; p.ID != "" {
+		adopt := v.editButton("editor.state_reasons", p.ID, func(id string) { v.saver.edits.SetText(id, p.WithReasons) })
+		column.Add(widget.NewText(i18n.T("editor.private_reasons", p.WithReasons), widget.StyleSecondary))
+		column.Add(widget.NewWrappingRow(0, adopt))
 	}
 
 	if m.hasConflict {
