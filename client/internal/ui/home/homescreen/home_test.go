@@ -204,17 +204,17 @@ func TestOnlyAMemberOfACouncilIsGreetedAsADeputy(t *testing.T) {
 	})
 }
 
-func TestOnlyAGuestGetsTheRecordedFormOfAddress(t *testing.T) {
+func TestOnlyAPrivatePersonGetsTheRecordedFormOfAddress(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		for _, person := range []meeting.PersonID{apptest.Chair, apptest.Guest, apptest.Reporter} {
 			setHonorific(r, person, roster.Sir)
 		}
-		r.AddPerson(roster.Person{ID: "visitor", Name: "Đặng Thị Hòa", Honorific: roster.Madam})
+		r.AddPerson(roster.Person{ID: "visitor", Name: "Đặng Thị Hòa", Honorific: roster.Madam, Sector: roster.PrivateSector})
 		r.PublishMeeting()
 		r.Do(apptest.Secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "visitor", WholeMeetingGuest: true}})
 
 		r.Open(apptest.Chair).ExpectText("Kính chào đồng chí Đỗ Khắc Tường")
-		r.Open(apptest.Guest).ExpectText("Kính chào ông Châu Bảo Toàn")
+		r.Open(apptest.Guest).ExpectText("Kính chào đồng chí Châu Bảo Toàn")
 		r.Open("visitor").ExpectText("Kính chào bà Đặng Thị Hòa")
 	})
 }
