@@ -22,7 +22,7 @@ var dynamicKeyPrefixes = []string{
 	"vote.share.", "vote.state.",
 	"audit.role.", "audit.presence.", "audit.setting.",
 	"units.error.",
-	"setup.level.", "record_review.problem.",
+	"setup.level.", "record_review.problem.", "precedence.sector.",
 	"account_list.column.", "account_list.kind.",
 	"vote.kind.", "vote.kind_help.", "vote.template.", "vote.unit.", "vote.within.",
 	"integrations.event.", "integrations.scope.",
