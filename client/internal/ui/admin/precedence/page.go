@@ -32,10 +32,16 @@ type page struct {
 	revision int // changes whenever choices does
 }
 
+// model is what the table is drawn from.
+type model struct {
+	room     roster.State
+	revision int
+}
+
 // New creates the page.
 func New(env shell.Env, host *pane.Host) *section.View {
 	p := &page{env: env, host: host, choices: newChoices()}
-	view := section.NewTable(func() any { return []any{p.room(), p.revision} }, p.list, nil)
+	view := section.NewTable(func() any { return model{p.room(), p.revision} }, p.list, nil)
 	view.Actions = func() section.Actions {
 		return section.Actions{Next: section.Action("precedence.confirm", icons.Check, p.confirm)}
 	}
