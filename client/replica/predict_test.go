@@ -33,7 +33,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"submission.submitted", "submission.resolved", "item.added", "item.audience_set", "item.details_set",
 		"item.changed", "item.moved", "item.reason_set", "item.removed", "item.state_set", "meeting.cancelled",
 		"meeting.closed", "meeting.created", "meeting.described", "meeting.discarded", "meeting.published",
-		"meeting.taken_over",
+		"meeting.taken_over", "meeting.handed_over", "membership.corrected",
 		"page.shown", "seat.assigned", "seats.arranged", "participant.removed", "participant.set", "presence.recorded",
 		"presenter.requested", "presenter.request_cancelled", "presenter.set", "sitting.ended", "sitting.paused",
 		"sitting.resumed", "sitting.started", "stroke.added", "strokes.erased", "strokes.replaced",

@@ -12,6 +12,7 @@ import (
 
 	"phonghop/server/internal/roomclock"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -130,7 +131,7 @@ func (c *Catalog) List(person string, purposes ...meeting.Purpose) []protocol.Me
 		}
 
 		if ok {
-			summary.Official = c.officialNoticesFor(s.body, person, now)
+			summary.Official = s.body.officialNoticesFor(person, c.room(), org.DateOf(c.clock.Earliest()), now)
 			out = append(out, summary)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
 
@@ -164,11 +165,13 @@ func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.S
 }
 
 // officialNoticesFor returns the notices that a person has at the given time, given who is in office today.
-func (c *Catalog) officialNoticesFor(b meetingSummaryBody, person string, now time.Time) (out []protocol.OfficialNotice) {
+func (b meetingSummaryBody) officialNoticesFor(
+	person string,
+	room roster.State,
+	today org.Date,
+	now time.Time,
+) (out []protocol.OfficialNotice) {
 	who := meeting.PersonID(person)
-	room := c.room()
-	today := org.DateOf(c.clock.Earliest())
-
 	for _, doc := range b.OfficialNotices {
 		hasLeft := room.StandingOn(who, today).HasLeft
 		_, hasDepartedSigner := meeting.DepartedSigner(doc.Unsigned, b.Body, room, today)
@@ -195,7 +198,7 @@ func (c *Catalog) Received(person string) (out []protocol.MeetingSummary) {
 			continue
 		}
 
-		if notices := c.officialNoticesFor(s.body, person, time.Time{}); len(notices) > 0 {
+		if notices := s.body.officialNoticesFor(person, c.room(), org.DateOf(c.clock.Earliest()), time.Time{}); len(notices) > 0 {
 			out = append(out, protocol.MeetingSummary{
 				ID:       id,
 				Title:    s.body.Title,

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/roster"
 )
 
 func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
@@ -56,7 +57,7 @@ func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
 		{"stranger", day, "[]"},
 	} {
 		var got []string
-		for _, n := range body.officialNoticesFor(c.person, closed.Add(c.after)) {
+		for _, n := range body.officialNoticesFor(c.person, roster.State{}, "", closed.Add(c.after)) {
 			got = append(got, fmt.Sprintf("%s/%s/%s", n.Kind, n.Item, n.Step))
 		}
 		if fmt.Sprint(got) != c.want {

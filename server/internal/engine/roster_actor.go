@@ -28,7 +28,14 @@ var rosterModel = streamModel[roster.State, roster.Event]{
 		}
 		return roster.Restore(snapshot)
 	},
-	decode: func(e LogEntry) (roster.Event, error) { return roster.DecodeEvent(e.Body) },
+	decode: func(e LogEntry) (roster.Event, error) {
+		event, err := roster.DecodeEvent(e.Body)
+		if removal, ok := event.(roster.PersonRemoved); ok && removal.Day == "" { // release 0.1.0 did not store the day
+			removal.Day = org.DateOf(e.At)
+			event = removal
+		}
+		return event, err
+	},
 	apply: func(s roster.State, events ...roster.Event) roster.State {
 		for _, e := range events {
 			s = roster.Apply(s, e)
@@ -178,19 +185,20 @@ func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command
 
 func (ra *RosterActor) affectsMeetings(c roster.Command) bool {
 	switch c := c.(type) {
-	case roster.ChangeOrg, roster.SetHall, roster.HandOver, roster.RemovePerson:
+	case roster.ChangeOrg, roster.SetHall, roster.ConfirmPrecedence, roster.HandOver, roster.RemovePerson:
 		return true
 	case roster.LockPerson:
 		return ra.State().People[c.Person].Until != ""
 	case roster.SetPerson:
 		old, exists := ra.State().People[c.Person.ID]
 		if !exists {
-			return false
+			return c.Person.Sector != roster.NoSector // others may move down
 		}
 
 		p := c.Person
 		return old.Name != p.Name ||
 			old.Order != p.Order ||
+			old.Sector != p.Sector ||
 			old.Honorific != p.Honorific ||
 			old.Position != p.Position ||
 			old.Unit != p.Unit

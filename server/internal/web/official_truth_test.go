@@ -10,6 +10,7 @@ import (
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 	"phonghop/test/signtest"
@@ -179,8 +180,14 @@ func TestMinutesAreIssuedAfterTheOnlyChairLeftTheRoster(t *testing.T) { // [O2]
 		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Chair}},
 	})
 	f.chair = f.delegate
-	if v := f.issue(minutesRef, 1); v.Approved.By != servertest.Delegate || v.TextDigest != submitted.TextDigest {
-		t.Errorf("want the same text, approved by the delegate: %+v", v)
+
+	issuing := submitted.Issuing
+	issuing.Signer = servertest.Delegate
+	issuing.Capacity = []org.CapacityLine{{Title: "Phó Chủ tịch"}}
+	f.secretary.callJSON("PUT", f.path(minutesRef, "/settings"),
+		protocol.ConfigureOfficial{Version: 1, Settings: official.Settings{Issuing: issuing}}, nil)
+	if v := f.issue(minutesRef, 1); v.Approved.By != servertest.Delegate || v.Signers.Chair.Person != servertest.Delegate {
+		t.Errorf("want minutes that the delegate approves and signs: %+v", v)
 	}
 
 	f.delegate.expectError("GET", f.path(restrictedMinutesRef, ""), nil, 404, "not_found")

@@ -135,7 +135,7 @@ func (s State) wasConsulted(who PersonID) bool {
 
 // BodyMembers returns the current memberships of a consultation's body, without people who have left the roster.
 func (s State) BodyMembers(room roster.State, now time.Time) []org.Membership {
-	return room.MembersOn(s.Body, org.DateOf(now))
+	return slices.DeleteFunc(room.MembersOn(s.Body, org.DateOf(now)), func(m org.Membership) bool { return room.People[m.Person].ID == "" })
 }
 
 // DiffersFromBody reports whether a draft with a binding rule has other members, or another Chairman, than its body has

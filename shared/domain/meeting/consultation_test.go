@@ -64,7 +64,9 @@ func (c *consultation) try(who meeting.PersonID, cmd meeting.Command) meeting.Co
 		IsServer:        who == "",
 		Roster:          c.room,
 	}
-	actor.Roster.RemovedPersonIDs = c.removed
+	if c.removed != nil {
+		actor.Roster.RemovedPersonIDs = c.removed
+	}
 
 	if c.SubjectMeetingFor(cmd) != "" {
 		actor.SubjectMeeting = c.subject

@@ -26,6 +26,7 @@ func sampleCommands() []meeting.Command {
 	return append([]meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp"}, Creator: meeting.Participant{Name: "Thư ký"}},
 		meeting.TakeOver{By: meeting.Participant{Name: "Thư ký"}},
+		meeting.ApplyTerms{},
 		meeting.Discard{Reason: "Lập trùng"},
 		meeting.Cancel{Reason: "Bão"},
 		meeting.Reopen{},

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -38,8 +39,12 @@ func (MembershipCorrected) Kind() string { return "membership.corrected" }
 
 var (
 	_ = declare(command[ApplyTerms]{decide: (*decision).applyTerms, by: (*decision).requireSecretary, evenIf: closedUntilApproved})
-	_ = declareEvent(StreamMeeting, func(s State, b MembershipCorrected, _ Event) State { return s.withParticipant(b.Participant) })
+	_ = declareEvent(StreamMeeting, State.applyMembershipCorrected)
 )
+
+func (s State) applyMembershipCorrected(b MembershipCorrected, _ Event) State {
+	return s.withParticipant(b.Participant)
+}
 
 // today returns the day on which the actor acts. It is empty while the clock is in doubt, so that no term ends by it.
 func (d *decision) today() org.Date {
@@ -132,34 +137,39 @@ func (s State) withinTerm(p Participant, room roster.State, day org.Date) Partic
 	return p
 }
 
-// newMembers returns the members of the body on a day who are not members of the meeting, although it has everybody who was a member
-// before their term began. A meeting of only some members gets no others.
+// newMembers returns the members of the body on a day whom the meeting lacks only because their term is new. A meeting of only some
+// members gets no others.
 func (s State) newMembers(room roster.State, day org.Date) (out []org.Membership) {
-	isInvited := func(m org.Membership) bool {
-		p, _ := s.Person(m.Person)
-		return p.withoutLapse().Member || room.StandingOn(m.Person, day).IsOutOfTerm(s.Body)
-	}
-
 	current := room.MembersOn(s.Body, day)
-	for _, m := range current {
-		if s.People[m.Person].withoutLapse().Member || m.From == "" || room.People[m.Person].ID == "" {
-			continue
-		}
+	slices.SortStableFunc(current, func(a, b org.Membership) int { return cmp.Compare(a.From, b.From) })
 
-		earlier := slices.DeleteFunc(room.Org.MembersOn(s.Body, m.From.AddDays(-1)), func(x org.Membership) bool {
-			isNew := func(y org.Membership) bool { return y.Person == x.Person }
-			return x.Person == m.Person || slices.ContainsFunc(out, isNew)
-		})
-		hasMember := slices.ContainsFunc(earlier, func(x org.Membership) bool {
-			p, _ := s.Person(x.Person)
-			return p.withoutLapse().Member
-		})
-		if org.HasMemberList(earlier) && hasMember && !slices.ContainsFunc(earlier, func(x org.Membership) bool { return !isInvited(x) }) {
+	for _, m := range current {
+		if !s.wasListedAsMember(m.Person) && m.From != "" && room.People[m.Person].ID != "" && s.hasPredecessors(m, room, day) {
 			out = append(out, m)
+			s.People = withEntry(s.People, m.Person, Participant{Member: true}) // a predecessor of later terms
 		}
 	}
 
 	return out
+}
+
+func (s State) wasListedAsMember(who PersonID) bool { return s.People[who].withoutLapse().Member }
+
+// hasPredecessors reports whether the meeting lists all who were members on the day before a term began, as far as they still are on a day.
+// For a Chairman, it is enough that it lists the previous one.
+func (s State) hasPredecessors(m org.Membership, room roster.State, day org.Date) bool {
+	earlier := slices.DeleteFunc(room.Org.MembersOn(s.Body, m.From.AddDays(-1)), func(x org.Membership) bool { return x.Person == m.Person })
+	isListed := func(x org.Membership) bool { return s.wasListedAsMember(x.Person) }
+	isListedChairman := func(x org.Membership) bool { return x.Role == org.Chairman && isListed(x) }
+	isLeftOut := func(x org.Membership) bool {
+		return !isListed(x) && !room.StandingOn(x.Person, day).IsOutOfTerm(s.Body)
+	}
+
+	if m.Role == org.Chairman && slices.ContainsFunc(earlier, isListedChairman) {
+		return true
+	}
+
+	return org.HasMemberList(earlier) && slices.ContainsFunc(earlier, isListed) && !slices.ContainsFunc(earlier, isLeftOut)
 }
 
 // withOfficeInBody gives a member the office that they hold in the body, if the Chairman has changed.
@@ -232,7 +242,7 @@ func (s State) reviewTerms(room roster.State) (out []Problem) {
 	day := org.DateOf(s.Sittings[last-1].Started)
 
 	for _, who := range slices.Sorted(maps.Keys(s.People)) {
-		// A removal has no day of its own in release 0.1.0, and an account is often removed on the day after its last meeting.
+		// An account may be removed on the day of its last sitting, which it has still attended as a member.
 		isRemoved := room.RemovedPersonIDs[who]
 		if !s.People[who].Member || isRemoved || !s.IsOutOfTerm(who, room, day) {
 			continue

@@ -168,6 +168,7 @@ func (c SetPerson) decide(s State, a Actor) ([]Event, error) {
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 	}
 
+	p, moved := s.withSector(p, old)
 	c.Person = p
 	placed, err := decidePositions(s, a, c)
 	if err != nil || old.WithoutPosition() == p.WithoutPosition() {
@@ -179,7 +180,7 @@ func (c SetPerson) decide(s State, a Actor) ([]Event, error) {
 		return nil, err
 	}
 
-	return slices.Concat([]Event{PersonSet{p.WithoutPosition()}}, renamed, placed), nil
+	return slices.Concat([]Event{PersonSet{p.WithoutPosition()}}, renamed, placed, moved), nil
 }
 
 // Normalize validates the person and returns their stored form. The error is a *Refusal.
@@ -202,7 +203,7 @@ func (p Person) Normalize() (Person, error) {
 		return p, &Refusal{"invalid", "person.honorific"}
 	}
 
-	if p.Sector != NoSector && !slices.Contains(Sectors(), p.Sector) {
+	if !p.Sector.IsValid() {
 		return p, &Refusal{"invalid", "person.sector"}
 	}
 	if p.Order < 0 || p.Order > MaxOrder {

@@ -181,7 +181,7 @@ func (c LockPerson) decide(s State, a Actor) ([]Event, error) {
 	switch {
 	case !ok:
 		return nil, &Refusal{"not_found", "person"}
-	case !c.On && p.Kind == KindPerson && p.Until != "" && s.People[a.Person].Admin:
+	case !c.On && p.Kind == KindPerson && p.Until != "" && s.People[a.Person].Admin && c.Person != a.Person:
 		p.Until = ""
 		return []Event{PersonSet{p.WithoutPosition()}, event}, nil
 	case isLocked == c.On && (!mayUndo || event.Unit == s.LockedByUnit[c.Person]):

@@ -70,7 +70,7 @@ type State struct {
 	// RemovedPersonIDs is the set of IDs of removed people. Such an ID is never given to another person, because
 	// existing notes, audiences and tasks would then refer to the wrong person.
 	RemovedPersonIDs map[PersonID]bool `json:"removed_person_ids,omitempty"`
-	// RemovalDays has the day of each removal, except those of release 0.1.0.
+	// RemovalDays has the day of each removal. One without a day counts for all days.
 	RemovalDays map[PersonID]org.Date `json:"removal_days,omitempty"`
 	// FormerNames holds the replaced names of people.
 	FormerNames map[PersonID]org.FormerNames `json:"former_names,omitempty"`

@@ -18,9 +18,10 @@ type Standing struct {
 	// IsLocked is true if the account is locked. A lock has no dates, and says nothing about the person's office.
 	IsLocked bool
 
-	person    Person
-	day       org.Date
-	structure org.State
+	hasAccount bool
+	person     Person
+	day        org.Date
+	structure  org.State
 }
 
 // StandingOn returns what a person is on a day. Nothing ends before the empty day, which suits a clock that may be wrong. A person
@@ -43,15 +44,18 @@ func (s State) StandingOn(id PersonID, day org.Date) Standing {
 		out.LastDay, out.HasLeft = s.Org.EndOfService(id, day)
 	}
 
+	out.hasAccount = out.person.ID != ""
 	out.person.ID = id
 	return out
 }
 
 // MaySignIn reports whether the person has an account that is neither locked nor expired.
-func (x Standing) MaySignIn() bool { return x.person.Kind != "" && !x.IsLocked && !x.HasExpired }
+func (x Standing) MaySignIn() bool { return x.hasAccount && !x.IsLocked && !x.HasExpired }
 
 // IsInOffice reports whether the person belongs to the office's own staff and has not left.
-func (x Standing) IsInOffice() bool { return x.person.Kind == KindPerson && !x.HasLeft }
+func (x Standing) IsInOffice() bool {
+	return x.hasAccount && x.person.Kind != KindProjector && !x.person.IsOutsider() && !x.HasLeft
+}
 
 // MayTakeWork reports whether the person is in office and could see a task or a notice in the app.
 func (x Standing) MayTakeWork() bool { return x.IsInOffice() && !x.IsLocked }

@@ -109,15 +109,12 @@ func TestMeetingFollowsTheMembershipOfItsBody(t *testing.T) {
 	expect(copied, servertest.Delegate, 2)
 
 	d.mustSucceed(d.Device.Submit(id, meeting.Describe{Description: after.Description()}))
-	d.waitFor("the difference", func() bool { return len(d.MeetingAdmin.MeetingEditorView(id).MemberUpdates) == 2 })
-	for _, p := range d.MeetingAdmin.MeetingEditorView(id).MemberUpdates {
-		d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: p}))
-	}
-
 	expect(id, servertest.Delegate, 3)
 
 	// expect also accepts a predicted state, and an HTTP request can overtake queued commands.
 	d.waitFor("the server's answers", func() bool { return d.Agenda.Meetings().Status.PendingCommands == 0 })
 	d.Device.Send(protocol.RemovePerson.At(servertest.Delegate).Call, nil, func(error) {})
-	d.waitFor("the member who has left the roster", func() bool { return len(d.MeetingAdmin.MeetingEditorView(id).MemberUpdates) == 1 })
+	d.waitFor("the member who has left the roster", func() bool {
+		return !d.Device.SessionView().Meetings[id].People[servertest.Delegate].Member
+	})
 }

@@ -22,7 +22,7 @@ func TestUnitWithoutAnActiveAdministratorIsUnreachable(t *testing.T) {
 	}
 
 	rows := invitedUnitRows(map[org.UnitID]meeting.UnitInvitation{"office": {Name: "Phòng"}, "locked": {Name: "Đội"},
-		"named": {Name: "Trạm", Attendees: []meeting.PersonID{"an"}}}, room)
+		"named": {Name: "Trạm", Attendees: []meeting.PersonID{"an"}}}, room, "")
 
 	want := []InvitedUnitRow{{ID: "locked", Name: "Đội"}, {ID: "office", Name: "Phòng", AdminNames: []string{"An"}},
 		{ID: "named", Name: "Trạm", AttendeeNames: []string{"An"}}}

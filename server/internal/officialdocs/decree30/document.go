@@ -26,25 +26,32 @@ type Document struct {
 	// is empty, the list of recipients is printed in its place. Otherwise the recipients are printed below both blocks.
 	Left, Right Signature
 	Recipients  []string // without the leading dash
+	// QRCode is printed only if Left is empty.
+	QRCode QRCode
 	// Annexes follow the signatures. They have no passages, so they cannot be edited, and no template prints them.
 	Annexes []Annex
 }
 
 // Annex is an annex (phụ lục). It begins on a new page, and its pages are numbered by themselves (Decree 30/2020, annex I).
 type Annex struct {
-	// Label is such as "Phụ lục II", Title is in upper case, and Reference names the document to which the annex belongs.
+	// Label is such as "Phụ lục II", Title is in upper case, and Reference names the document to which the annex belongs. Each may be empty.
 	Label, Title, Reference string
 	Body                    []Block
 }
 
 // blocks returns the heading and the body.
-func (a Annex) blocks() []Block {
-	out := []Block{
-		Text{Runs: []Run{{Text: a.Label, Bold: true}}, Center: true},
-		Text{Runs: []Run{{Text: a.Title, Bold: true}}, Center: true},
-		Text{Runs: []Run{{Text: a.Reference, Italic: true}}, Center: true},
+func (a Annex) blocks() (out []Block) {
+	for _, run := range []Run{{Text: a.Label, Bold: true}, {Text: a.Title, Bold: true}, {Text: a.Reference, Italic: true}} {
+		if run.Text != "" {
+			out = append(out, Text{Runs: []Run{run}, Center: true})
+		}
 	}
-	return append(out, a.Body...)
+
+	for _, b := range flattenBlockGroups("", a.Body) {
+		out = append(out, b.Block)
+	}
+
+	return out
 }
 
 // Head is the heading of a document: issuer, number, place and date.

@@ -178,6 +178,7 @@ func (p Document) drawSignatures(d *typeset.Doc) {
 		Lines:      sanitizeAll(p.Right.Lines),
 		Name:       typeset.Sanitize(p.Right.Name),
 		Recipients: sanitizeAll(p.Recipients),
+		Picture:    typeset.Picture{PNG: p.QRCode.png(), Side: qrCodeSide, Caption: typeset.Sanitize(p.QRCode.Caption)},
 	}
 	if len(p.Left.Lines) == 0 {
 		d.DrawSignatureBlock(right)

@@ -575,14 +575,5 @@ func countedParts(all ...counted) string {
 	return joinWithAnd(parts)
 }
 
-// joinWithAnd returns "a, b và c".
-func joinWithAnd(parts []string) string {
-	last := len(parts) - 1
-	if last < 1 {
-		return strings.Join(parts, "")
-	}
-	return strings.Join(parts[:last], ", ") + " và " + parts[last]
-}
-
 // joinSentences joins two sentences, each of which may be empty.
 func joinSentences(first, second string) string { return strings.TrimSpace(first + " " + second) }
