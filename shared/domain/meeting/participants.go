@@ -132,13 +132,8 @@ func (d *decision) setParticipant(c SetParticipant) error {
 		return nil
 	}
 
-	if d.state.Purpose == ForMeeting {
-		p = d.state.withinTerm(p, d.actor.Roster, d.dayOfTerms())
-	} else if p.Member && !old.Member && d.hasLeft(p.Person) {
-		return newRefusal(OutOfOffice, "person")
-	}
-	if exists && old.equal(p) {
-		return newRefusal(OutOfOffice, "person") // the command asks only for rights that have lapsed
+	if p, err = d.limitToTerm(old, p); err != nil {
+		return err
 	}
 	if d.takesIDOfAccount(p) {
 		return newRefusal(IDAlreadyUsed, "person")

@@ -137,6 +137,20 @@ func (s State) withinTerm(p Participant, room roster.State, day org.Date) Partic
 	return p
 }
 
+// limitToTerm returns a changed participant without the rights that they cannot have. It refuses a change that asks only for those.
+func (d *decision) limitToTerm(old, p Participant) (Participant, error) {
+	if d.state.Purpose == ForMeeting {
+		p = d.state.withinTerm(p, d.actor.Roster, d.dayOfTerms())
+	}
+
+	joinsPollAfterLeaving := p.Member && !old.Member && d.state.Purpose == ForOpinions && d.hasLeft(p.Person)
+	if old.equal(p) || joinsPollAfterLeaving {
+		return p, newRefusal(OutOfOffice, "person")
+	}
+
+	return p, nil
+}
+
 // newMembers returns the members of the body on a day whom the meeting lacks only because their term is new. A meeting of only some
 // members gets no others.
 func (s State) newMembers(room roster.State, day org.Date) (out []org.Membership) {

@@ -65,9 +65,7 @@ func (b *meetingRecordBuilder) trackLateEntry(e meeting.Event) {
 				h.memberships[p.Person] = attendance.Span{}
 			}
 		case meeting.MembershipCorrected:
-			if slices.Contains(body.Sittings, i+1) {
-				h.correctMembership(body.Participant)
-			}
+			h.correctMembership(i+1, body)
 		case meeting.ParticipantRemoved:
 			if isClosed && b.state.Purpose == meeting.ForMeeting { // the name was listed by mistake
 				delete(h.people, body.Person)

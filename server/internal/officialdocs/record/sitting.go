@@ -2,6 +2,7 @@ package record
 
 import (
 	"maps"
+	"slices"
 	"time"
 
 	"phonghop/shared/domain/attendance"
@@ -65,8 +66,13 @@ func (h *sittingHistory) setParticipant(p Person, at time.Time) {
 	h.setMembership(p.Person, p.Member, at)
 }
 
-// correctMembership makes a person a member for the whole sitting, or for none of it.
-func (h *sittingHistory) correctMembership(p Person) {
+// correctMembership makes a person a member for the whole sitting, or for none of it, if the event names its 1-based number.
+func (h *sittingHistory) correctMembership(number int, e meeting.MembershipCorrected) {
+	if !slices.Contains(e.Sittings, number) {
+		return
+	}
+
+	p := e.Participant
 	h.people[p.Person] = p
 	delete(h.memberships, p.Person)
 	if p.Member {

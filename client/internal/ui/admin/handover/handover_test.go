@@ -16,6 +16,7 @@ const viceChairName = "Lưu Thị Hoài Ngân"
 // prepare gives the Vice Chairman a meeting with a restricted item, and a task that she has given.
 func prepare(r *apptest.Room) {
 	r.PublishMeeting()
+	r.SetRoles(apptest.ViceChair, roster.Secretary)
 	r.DoTask(apptest.ViceChair, task.Assign{
 		Ref:         task.Ref{Task: "t"},
 		Description: "Rà soát trụ sở",

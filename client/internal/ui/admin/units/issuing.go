@@ -215,7 +215,7 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 	depth := up.host.Stack.Depth() + 1
 	up.push(nil, func(p *page, v admin.OrgView) fyne.CanvasObject {
 		change := office.Propose(v.Room.Org)
-		isFirstSetup := len(v.Room.Org.IssuingBody("").Documents) == 0
+		isFirstSetup := !slices.ContainsFunc(change.Units, func(u org.Unit) bool { return v.Room.Org.Units[u.ID].IsIssuer() })
 		room := v.Room
 		room.Org = org.Apply(room.Org, change)
 

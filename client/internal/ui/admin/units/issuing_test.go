@@ -22,10 +22,17 @@ func openSetup(r *apptest.Room) *apptest.Window {
 func confirmSetup(w *apptest.Window, office official.Office) {
 	w.T.Helper()
 	before := w.Roster().Org
-	change, err := org.Decide(before, org.Scope{Everything: true}, office.Propose(before))
+	proposal := office.Propose(before)
+	proposal.Renaming.IsCorrection = true
+	change, err := org.Decide(before, org.Scope{Everything: true}, proposal)
 	w.Must(err)
 
 	w.Tap(i18n.T("setup.confirm"))
+	if w.Shows(i18n.T("renaming.why")) { // the sample office has other letterheads
+		w.Tap(i18n.T("renaming.was_wrong"))
+		w.Tap(i18n.T("common.save"))
+	}
+
 	expectEqual(w.Room, w.Roster().Org, org.Apply(before, change))
 }
 
