@@ -36,7 +36,8 @@ func newCommune(t *testing.T) *commune {
 	c := &commune{Room: openCommune(t, t.TempDir(), date(time.January, 4, 8, 0)), t: t}
 	c.hire(headOfOffice, "Lê Quang Huy", "Chánh Văn phòng")
 
-	change := official.Office{Level: official.Commune, Place: "Tân Minh", Chairman: chair, HeadOfOffice: headOfOffice}.Propose(c.roster().Org)
+	office := official.Office{Level: official.Commune, Place: "Tân Minh", Chairman: chair, HeadOfOffice: headOfOffice}
+	change := office.Propose(c.roster().Org)
 	change.Renaming.IsCorrection = true
 	change.Bodies[0].Members = append(change.Bodies[0].Members, org.Membership{Person: deputy, Role: org.ViceChairman})
 	for _, who := range members[2:] {

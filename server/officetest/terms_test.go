@@ -1,6 +1,7 @@
 package officetest
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -422,4 +423,97 @@ func TestCorrectedNameReachesWhatIsNotApproved(t *testing.T) { // [U17]
 	if got := c.register()[0].IssuerName; got != "UBND xã Tân Minh" {
 		t.Errorf("the register differs from the approved notice: %s", got)
 	}
+}
+
+func TestSuccessorTakesTheTitleAndTheRank(t *testing.T) { // [U18]
+	for keeps, want := range map[bool]string{false: "Chủ tịch", true: "Chủ tịch, Phó Chủ tịch"} {
+		c := newCommune(t)
+		handover := fromTo(chair, deputy)
+		handover.KeepsPosition = keeps
+		c.handOver(handover, everything)
+		if got := c.roster().People[deputy]; got.Position != want || got.Order != 1 {
+			t.Errorf("keeps %t: %+v", keeps, got)
+		}
+	}
+}
+
+func TestSuccessorDoesNotSignBeforeHisFirstDay(t *testing.T) { // [U18]
+	c := newCommune(t)
+	c.hire("new", "Đỗ Văn Mới", "Chuyên viên")
+	c.call("m", 0)
+	c.hold("m", chair)
+
+	handover := fromTo(headOfOffice, "new")
+	handover.FirstDay = c.today().AddDays(2)
+	c.refused(meeting.Invalid, c.Services().Registry.Roster().Do(t.Context(), roster.Actor{Person: secretary}, handover))
+	handover.FirstDay = c.today().AddDays(1)
+	c.handOver(handover, everything)
+
+	notice := c.paper("m", official.Notice)
+	if notice.submit() == nil {
+		t.Errorf("it is submitted over the name of %s", notice.latest().Signers.Chair.Name)
+	}
+
+	c.wait(1)
+	c.must(notice.submit())
+}
+
+func TestHandoverLeavesAMeetingThatIsNotWrittenUp(t *testing.T) { // [U18]
+	c := newCommune(t)
+	c.hire("new", "Đỗ Văn Mới", "Chuyên viên")
+	c.call("m", 1)
+	before := c.meeting("m").People
+
+	c.wait(4)
+	c.handOver(fromTo(chair, "new"), everything)
+	if after := c.meeting("m").People; !reflect.DeepEqual(after, before) || len(c.awaitedHandovers()) > 0 {
+		t.Errorf("the participants are now %+v", after)
+	}
+}
+
+func TestLeaverLosesRestrictedItemsAndRoomRoles(t *testing.T) { // [U16]
+	c := newCommune(t)
+	c.change(roster.SetPerson{Person: c.roster().People[police].WithRoles(roster.Administrator).WithExplicitRoles()})
+	c.call("m", 5)
+	c.do("m", secretary, meeting.AddItem{
+		ID:         "staff",
+		Type:       meeting.ItemDiscuss,
+		Details:    meeting.ItemDetails{Title: "Nhân sự"},
+		Restricted: true,
+		Audience:   []meeting.PersonID{secretary, chair, police},
+	})
+
+	c.endTerms(police, c.today())
+	c.wait(1)
+	removal := roster.RemovePerson{Person: military}
+	c.refused(meeting.OutOfOffice, c.Services().Registry.Roster().Do(t.Context(), roster.Actor{Person: police}, removal))
+
+	c.handOver(fromTo(police, military), func(h roster.Holding) bool { return !h.IsRestricted })
+	if c.meeting("m").MaySeeItem(police, "staff") || strings.Contains(c.text(c.data("m").Invitation()), "Phạm Văn Dũng") {
+		t.Error("he reads the restricted item, or is invited")
+	}
+	if len(c.awaitedHandovers()) != 1 {
+		t.Error("the administrator is not told of the restricted item")
+	}
+}
+
+func TestSubmittedPollFollowsAHandover(t *testing.T) { // [U16]
+	c := newCommune(t)
+	c.hire("new", "Đỗ Văn Mới", "Chuyên viên")
+	c.do("p", secretary,
+		meeting.Create{Description: meeting.Description{Title: "p", Purpose: meeting.ForOpinions, Body: official.CommitteeBody}},
+		meeting.PlanConsultation{Title: "p", Questions: []string{"Đồng ý không?"}, Workdays: 3},
+		meeting.SubmitConsultation{})
+
+	c.handOver(fromTo(chair, "new"), everything)
+	c.do("p", "new", meeting.SendConsultation{Submission: 1})
+}
+
+func TestAdministratorCannotMakeHimselfARecipient(t *testing.T) { // [T20]
+	c := newCommune(t)
+	c.change(roster.SetPerson{Person: c.roster().People[guest].WithRoles(roster.Administrator).WithExplicitRoles()})
+	c.refused("own_access", c.Services().Registry.Roster().Do(t.Context(), roster.Actor{Person: guest}, roster.ConfirmPrecedence{
+		Groups:           []roster.Group{{ID: "g", Name: "Thường trực", Members: []roster.GroupMember{{Person: guest}}}},
+		NoticeRecipients: []org.Recipient{{Group: "g"}},
+	}))
 }

@@ -426,7 +426,12 @@ func (y *year) checkNothingWaits() {
 		}
 	}
 	for _, id := range y.coming {
-		waitsFor = slices.AppendSeq(waitsFor, maps.Keys(y.meeting(id).People))
+		s := y.meeting(id)
+		for who := range s.People {
+			if !y.isInOffice(who, s.Day(y.Now())) {
+				waitsFor = append(waitsFor, who)
+			}
+		}
 	}
 
 	listed := y.awaitedHandovers()

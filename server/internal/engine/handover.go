@@ -27,7 +27,7 @@ var taskParts = []roster.HoldingKind{roster.HoldsTaskGiven, roster.HoldsTaskTake
 // Holdings lists what a person or a unit holds: first in the roster, then in meetings by day, then in tasks by due date. viewer gets the
 // description of a task only if it involves them. It checks no permissions.
 func (h Handovers) Holdings(ctx context.Context, viewer roster.PersonID, of roster.Holder) ([]roster.Holding, error) {
-	inMeetings, err := h.holdingsInMeetings(ctx, of)
+	inMeetings, err := h.holdingsInMeetings(ctx, of, h.dayAfterService(of))
 	if err != nil {
 		return nil, err
 	}
@@ -45,8 +45,17 @@ func (h Handovers) Holdings(ctx context.Context, viewer roster.PersonID, of rost
 	return slices.Concat(inRoster, inMeetings, inTasks), nil
 }
 
+// dayAfterService returns the day after a person's last one if they have left, and otherwise today.
+func (h Handovers) dayAfterService(of roster.Holder) org.Date {
+	today := org.DateOf(h.reg.Now())
+	if last := h.reg.rosterActor.State().StandingOn(of.Person, today).LastDay; last != "" {
+		return last.AddDays(1)
+	}
+	return today
+}
+
 // holdingsInMeetings gives each holding a key that begins with its meeting's ID and a slash.
-func (h Handovers) holdingsInMeetings(ctx context.Context, of roster.Holder) (out []roster.Holding, err error) {
+func (h Handovers) holdingsInMeetings(ctx context.Context, of roster.Holder, day org.Date) (out []roster.Holding, err error) {
 	var ids []string
 	for id, s := range h.reg.catalog.all() {
 		if s.body.mayInvolve(of) {
@@ -60,7 +69,7 @@ func (h Handovers) holdingsInMeetings(ctx context.Context, of roster.Holder) (ou
 		if err != nil {
 			return nil, err
 		}
-		for _, x := range s.Holdings(of) {
+		for _, x := range s.Holdings(of, day) {
 			x.Key = id + "/" + x.Key
 			out = append(out, x)
 		}
@@ -82,6 +91,12 @@ func (b meetingSummaryBody) mayInvolve(of roster.Holder) bool {
 	}
 
 	return takesPart && (!isClosed(b.Phase) || len(roles) > 0)
+}
+
+// onlyAwaitsWriteUp reports whether a meeting was planned for a day before a holder left, and needs nothing more of them to be written up.
+func (b meetingSummaryBody) onlyAwaitsWriteUp(x roster.Holder, dayAfterService org.Date) bool {
+	isSecretary := slices.Contains(b.RolesByPerson[string(x.Person)], string(meeting.Secretary))
+	return b.isMeeting() && b.Since.IsZero() && !b.Starts.IsZero() && org.DateOf(b.Starts) < dayAfterService && !isSecretary
 }
 
 func (h Handovers) holdingsInTasks(ctx context.Context, viewer roster.PersonID, of roster.Holder) (out []roster.Holding, err error) {
@@ -170,12 +185,11 @@ func (h Handovers) HandOver(ctx context.Context, by roster.Actor, c roster.HandO
 
 func (h Handovers) pass(ctx context.Context, by roster.PersonID, c roster.HandOver, x roster.Holding) error {
 	id, item, _ := strings.Cut(x.Key, "/")
+	inMeeting := meeting.HandOver{From: c.From, To: c.To, FirstDay: cmp.Or(c.FirstDay, org.DateOf(h.reg.Now())), Item: meeting.ItemID(item)}
 
 	switch x.Kind {
-	case roster.HoldsMeeting, roster.HoldsDocuments:
-		return h.reg.ExecuteTrusted(ctx, id, by, meeting.HandOver{From: c.From, To: c.To})
-	case roster.HoldsItem:
-		return h.reg.ExecuteTrusted(ctx, id, by, meeting.HandOver{From: c.From, To: c.To, Item: meeting.ItemID(item)})
+	case roster.HoldsMeeting, roster.HoldsDocuments, roster.HoldsItem:
+		return h.reg.ExecuteTrusted(ctx, id, by, inMeeting)
 	case roster.HoldsTaskGiven, roster.HoldsTaskTaken:
 		room := h.reg.rosterActor.State()
 		to := task.PartyOf(room, c.To.Person)
@@ -211,8 +225,16 @@ func (h Handovers) Awaited(ctx context.Context) (out []protocol.AwaitedHandover,
 	}
 
 	var all []roster.Holder
+	for x := range hasLeft {
+		if room.People[x.Person].HasAnyRole() {
+			all = append(all, x)
+		}
+	}
+
 	for _, s := range h.reg.catalog.all() {
-		all = append(all, s.body.AwaitedHolders...)
+		all = append(all, slices.DeleteFunc(slices.Clone(s.body.AwaitedHolders), func(x roster.Holder) bool {
+			return hasLeft[x] && s.body.onlyAwaitsWriteUp(x, h.dayAfterService(x))
+		})...)
 	}
 
 	open, err := h.reg.tasks.ListOpen(ctx)

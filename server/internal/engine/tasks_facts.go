@@ -159,8 +159,8 @@ func (r *taskResolver) checkNewHelpers(ctx context.Context, c task.Amend) error 
 		return err
 	}
 
-	added := slices.DeleteFunc(slices.Clone(c.Helpers), func(p task.Party) bool { return slices.Contains(rows[0].People, string(p.Person)) })
-	return r.checkMayTakeWork("helpers", added...)
+	isInvolved := func(p task.Party) bool { return slices.Contains(rows[0].People, string(p.Person)) }
+	return r.checkMayTakeWork("helpers", slices.DeleteFunc(slices.Clone(c.Helpers), isInvolved)...)
 }
 
 // filesOf returns the files that a command adds to a task.

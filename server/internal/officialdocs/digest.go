@@ -18,7 +18,8 @@ const wordingEdition = "00000002"
 // digestOf returns the digest of a document's current text. See [O4].
 //
 // The digest of an approved version cannot be computed again after a change of the edition or of the roster. It still stands if the
-// same text is made of the events up to the approval as of all events. Edits and settings need no comparison, because the approval froze them.
+// same text is made of the events up to the approval as of all events.
+// Edits and settings need no comparison, because the approval froze them.
 func (s *Service) digestOf(ctx context.Context, draft requestedDraft, t officialText) (string, error) {
 	encoded, err := json.Marshal([]any{draft.Passages(), t.Passages(), t.signers(), t.data.Issuing, t.history.Settings})
 	sum := sha256.Sum256(encoded)

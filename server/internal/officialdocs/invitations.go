@@ -2,7 +2,6 @@ package officialdocs
 
 import (
 	"context"
-	"maps"
 	"slices"
 
 	"phonghop/server/internal/admission"
@@ -71,11 +70,6 @@ func (s *Service) loadInvitationHistory(ctx context.Context, id string, state me
 			return inv, err
 		}
 	}
-
-	room := s.Registry.Roster().State()
-	maps.DeleteFunc(inv.contacts, func(who roster.PersonID, _ roster.Contact) bool {
-		return !room.People[who].IsOutsider() && room.StandingOn(who, state.Day(inv.At)).HasLeft
-	})
 
 	if inv.people, inv.Previous, err = invite.RecipientStatuses(state, inv.contacts, inv.emails); err != nil {
 		return inv, err

@@ -34,7 +34,8 @@ func (s State) IsProjector(who PersonID) bool {
 
 // MaySeeItem reports whether the person is in the item's audience now.
 //
-// A restricted item is visible only to the people named for it. Any other item is visible to every participant, except
+// A restricted item is visible only to the people named for it, unless they have left the office.
+// Any other item is visible to every participant, except
 // that guests see only the items they are invited to, from publication until the item ends, and nothing between
 // sittings or while IsGuestExcluded. A room projector that is not a participant shows unrestricted items, and only during a sitting.
 func (s State) MaySeeItem(who PersonID, id ItemID) bool {
@@ -46,7 +47,7 @@ func (s State) MaySeeItem(who PersonID, id ItemID) bool {
 		return !item.Restricted && s.isSittingInProgress()
 	}
 
-	named := slices.Contains(item.Audience, who)
+	named := slices.Contains(item.Audience, who) && !(item.Restricted && s.People[who].Lapsed.HasLeft)
 	if s.People[who].HasRole(Guest) {
 		return named && s.guestsMayEnter() && !item.State.hasEnded() && !s.IsGuestExcluded(who)
 	}

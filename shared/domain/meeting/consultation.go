@@ -146,7 +146,7 @@ func (s State) DiffersFromBody(room roster.State, now time.Time) bool {
 	if len(members) == 0 || s.Phase != Draft || !s.firstQuestion().WithCurrentRule(room, s.Body).Plan.Poll.Rule.IsBinding() {
 		return false
 	}
-	asked := slices.DeleteFunc(s.ConsultedMembers(), func(who PersonID) bool { return s.IsOutOfTerm(who, room, org.DateOf(now)) })
+	asked := slices.DeleteFunc(s.ConsultedMembers(), func(who PersonID) bool { return room.RemovedPersonIDs[who] })
 	return (org.HasMemberList(members) && len(asked) != len(members)) || slices.ContainsFunc(members, func(m org.Membership) bool {
 		return !s.People[m.Person].Member || (m.Role == org.Chairman && !s.People[m.Person].Chairman)
 	})

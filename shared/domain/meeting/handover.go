@@ -13,6 +13,8 @@ import (
 // the record of what was held stay as they are.
 type HandOver struct {
 	From, To roster.Holder
+	// FirstDay is the successor's first day.
+	FirstDay org.Date
 	// Item is that of a roster.HoldsItem. Without one, the roster.HoldsMeeting or roster.HoldsDocuments passes.
 	Item ItemID
 }
@@ -60,22 +62,42 @@ func (s State) JoinedByHandover(who PersonID, item ItemID) bool {
 	return slices.ContainsFunc(s.Handovers, func(h HandedOver) bool { return h.To == who && h.Item == item && h.JoinsAudience })
 }
 
-// hasRecord reports whether the list of participants is part of a record, so that a handover can only add to it.
-func (s State) hasRecord() bool {
-	return len(s.Sittings) > 0 || s.Consultation.IsSubmitted || !s.Consultation.Sent.At.IsZero()
+// handoverState is a meeting as a handover sees it from the successor's first day, which may be empty.
+type handoverState struct {
+	State
+	firstDay org.Date
 }
 
-// asHolder returns a participant with the rights that a handover passes on. Those that had lapsed when the meeting was held are not.
-func (s State) asHolder(who PersonID) Participant {
-	if len(s.Sittings) > 0 {
-		return s.People[who]
+// awaitsWriteUp reports whether the meeting has no sitting on record, although it was planned for a day of the predecessor's.
+func (s handoverState) awaitsWriteUp() bool {
+	return s.Purpose == ForMeeting && len(s.Sittings) == 0 && !s.Starts.IsZero() && org.DateOf(s.Starts) < s.firstDay
+}
+
+// hasRecord reports whether the list of participants is part of a record, so that a handover can only add to it.
+func (s handoverState) hasRecord() bool {
+	return len(s.Sittings) > 0 || s.awaitsWriteUp() || s.Consultation.IsSubmitted || !s.Consultation.Sent.At.IsZero()
+}
+
+// asHolder returns a participant with the rights that a handover passes on. Those that had lapsed when the meeting was held are not. The
+// chair of a meeting that is still to be written up stays its chair until then.
+func (s handoverState) asHolder(who PersonID) Participant {
+	switch p := s.People[who]; {
+	case len(s.Sittings) > 0:
+		return p
+	case s.awaitsWriteUp():
+		return p.withoutRole(Chair)
+	default:
+		return p.withoutLapse()
 	}
-	return s.People[who].withoutLapse()
 }
 
 // Holdings lists what a person or a unit holds in the meeting. The Key of a roster.HoldsItem is the item's ID, that of a
-// roster.HoldsSignature names the document, and the others have none. It needs all streams.
-func (s State) Holdings(of roster.Holder) (out []roster.Holding) {
+// roster.HoldsSignature names the document, and the others have none. firstDay is the successor's first day. It needs all streams.
+func (s State) Holdings(of roster.Holder, firstDay org.Date) []roster.Holding {
+	return handoverState{s, firstDay}.holdings(of)
+}
+
+func (s handoverState) holdings(of roster.Holder) (out []roster.Holding) {
 	if s.IsCancelled() || s.IsDiscarded() || s.Purpose == ForPrivateLibrary {
 		return nil
 	}
@@ -113,7 +135,7 @@ func (s State) Holdings(of roster.Holder) (out []roster.Holding) {
 }
 
 // hasPart reports whether the meeting expects something of a person or a unit, apart from restricted items.
-func (s State) hasPart(of roster.Holder) bool {
+func (s handoverState) hasPart(of roster.Holder) bool {
 	if of.Unit != "" {
 		_, isInvited := s.InvitedUnits[of.Unit]
 		prepares := slices.ContainsFunc(s.Agenda, func(id ItemID) bool { return s.ItemDetails(id).UnitID == of.Unit })
@@ -145,7 +167,7 @@ func (s State) prepares(who PersonID, id ItemID) bool {
 
 // holdsItem reports whether a person is in the audience of a restricted item that still needs them. An item that follows its parent's
 // audience does not count by itself, and neither does the item of a poll, which follows its subject.
-func (s State) holdsItem(who PersonID, id ItemID) bool {
+func (s handoverState) holdsItem(who PersonID, id ItemID) bool {
 	item := s.Items[id]
 	p := s.asHolder(who)
 	switch {
@@ -153,6 +175,8 @@ func (s State) holdsItem(who PersonID, id ItemID) bool {
 		return false
 	case !slices.Contains(item.Audience, who) || s.hasHandedOver(who, id):
 		return false
+	case s.awaitsWriteUp():
+		return p.HasRole(Secretary)
 	case s.Phase != Closed:
 		return !item.State.hasEnded() || p.HasRole(Chair) || p.HasRole(Secretary)
 	}
@@ -163,8 +187,8 @@ func (s State) holdsItem(who PersonID, id ItemID) bool {
 	return (p.HasRole(Chair) || p.HasRole(Secretary)) && slices.ContainsFunc(s.UnissuedDocuments(), isAboutItem)
 }
 
-// AwaitedHolders lists the people and units without whom the meeting cannot go on as planned: those who have a part in it while it is
-// not over, and the chairs and secretaries of a closed meeting that has a document on its way.
+// AwaitedHolders lists the people and units without whom the meeting cannot go on as planned: those who have a part in it or in a
+// restricted item while it is not over, and the chairs and secretaries of a closed meeting that has a document on its way.
 func (s State) AwaitedHolders() (out []roster.Holder) {
 	if s.IsCancelled() || s.IsDiscarded() || s.Purpose.IsShelf() {
 		return nil
@@ -189,25 +213,27 @@ func (s State) AwaitedHolders() (out []roster.Holder) {
 		candidates = append(candidates, roster.Holder{Unit: unit})
 	}
 
-	return slices.DeleteFunc(candidates, func(x roster.Holder) bool { return !s.hasPart(x) })
+	view := handoverState{State: s}
+	return slices.DeleteFunc(candidates, func(x roster.Holder) bool {
+		return !view.hasPart(x) && !slices.ContainsFunc(s.Agenda, func(id ItemID) bool { return view.holdsItem(x.Person, id) })
+	})
 }
 
 func (d *decision) handOver(c HandOver) error {
-	from := c.From.Person
-	pass := func() error { return d.handOverItem(c.Item, from, c.To.Person) }
+	pass := func() error { return d.handOverItem(c) }
 
 	switch {
-	case !slices.ContainsFunc(d.state.Holdings(c.From), func(h roster.Holding) bool { return h.Key == string(c.Item) }):
+	case !slices.ContainsFunc(d.state.Holdings(c.From, c.FirstDay), func(h roster.Holding) bool { return h.Key == string(c.Item) }):
 		return nil
 	case c.From.Unit != "":
 		return d.handOverUnit(c.From.Unit, c.To.Unit)
 	case d.isOutsideSubject(c.To.Person):
 		return newRefusal(OutsideAudience, "person")
 	case c.Item == "":
-		pass = func() error { return d.handOverPart(from, c.To.Person) }
+		pass = func() error { return d.handOverPart(c) }
 	}
 
-	return d.inSteps(pass, func() error { return d.dismissPredecessor(from) })
+	return d.inSteps(pass, func() error { return d.dismissPredecessor(c) })
 }
 
 // participantOrNew returns a participant, or a person on the roster as one without roles.
@@ -219,8 +245,10 @@ func (d *decision) participantOrNew(who PersonID) (p Participant, takesPart bool
 }
 
 // handOverPart gives the successor the predecessor's roles. Only a term makes them a member of a body.
-func (d *decision) handOverPart(from, to PersonID) error {
-	s := d.state
+func (d *decision) handOverPart(c HandOver) error {
+	s := handoverState{d.state, c.FirstDay}
+	from := c.From.Person
+	to := c.To.Person
 	old := s.asHolder(from)
 	next, takesPart := d.participantOrNew(to)
 
@@ -249,7 +277,7 @@ func (d *decision) handOverPart(from, to PersonID) error {
 		next.StandInFor = ""
 	}
 
-	d.emit("", ParticipantSet{old.asGuest()})
+	d.emit("", ParticipantSet{s.withinTerm(old.asGuest(), d.actor.Roster, d.dayOfTerms())})
 	d.emit("", ParticipantSet{next})
 	if seat := s.Seating.SeatOf(from); seat > 0 && !takesPart {
 		d.emit("", SeatAssigned{to, seat})
@@ -312,8 +340,11 @@ func (d *decision) setItemDetails(item AgendaItem, details ItemDetails) {
 
 // handOverItem adds the successor to the audience of a restricted item and of the sub-items that follow it. The predecessor leaves
 // it, unless that would change a record.
-func (d *decision) handOverItem(id ItemID, from, to PersonID) error {
-	s := d.state
+func (d *decision) handOverItem(c HandOver) error {
+	s := handoverState{d.state, c.FirstDay}
+	id := c.Item
+	from := c.From.Person
+	to := c.To.Person
 	item := s.Items[id]
 	if _, _, err := d.limitAudienceToParent(item.Parent, item.Wider, true, []PersonID{to}); err != nil {
 		return err
@@ -352,9 +383,11 @@ func (d *decision) handOverItem(id ItemID, from, to PersonID) error {
 
 // dismissPredecessor removes somebody who has handed over all that they held in a meeting that is still to be held. A member of the
 // body on its day stays one.
-func (d *decision) dismissPredecessor(who PersonID) error {
-	p := d.state.People[who]
-	if d.state.hasRecord() || !p.WholeMeetingGuest || p.Lapsed.IsSet {
+func (d *decision) dismissPredecessor(c HandOver) error {
+	s := handoverState{d.state, c.FirstDay}
+	who := c.From.Person
+	p := s.People[who]
+	if s.hasRecord() || !p.WholeMeetingGuest || p.Lapsed.IsSet {
 		return nil
 	}
 
@@ -367,7 +400,7 @@ func (d *decision) dismissPredecessor(who PersonID) error {
 		return nil
 	}
 
-	if len(d.state.Holdings(roster.Holder{Person: who})) > 0 {
+	if len(s.holdings(c.From)) > 0 {
 		return nil
 	}
 

@@ -276,7 +276,7 @@ func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (
 		return "=", "[C12]"
 	case slices.Contains(noteCommandKinds, c.Kind()) && phase != "draft":
 		return "", "[C30]"
-	case phase == "closed" && slices.Contains(writeUpCommandKinds, c.Kind()):
+	case phase == "closed" && (slices.Contains(writeUpCommandKinds, c.Kind()) || c.Kind() == meeting.ApplyTerms{}.Kind()):
 		return "", "[C54]"
 	case phase == "closed" && slices.Contains(commandKindsAllowedAfterClose, c.Kind()):
 		return "", "[C33]"

@@ -111,8 +111,11 @@ var (
 func (p Participant) GetsInvitation() bool { return p.ExpectsRSVP() || p.StandInFor != "" }
 
 // ExpectsRSVP reports whether the participant is expected to respond to the invitation. Everyone is, except
-// projectors, stand-ins, and secretaries who are neither members nor chairs.
+// projectors, stand-ins, people who have left, and secretaries who are neither members nor chairs.
 func (p Participant) ExpectsRSVP() bool {
+	if p.Lapsed.HasLeft {
+		return false
+	}
 	isOnlySecretary := p.HasRole(Secretary) && !p.Member && !p.HasRole(Chair)
 	return !p.HasRole(Projector) && p.StandInFor == "" && !isOnlySecretary
 }

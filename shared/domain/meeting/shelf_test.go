@@ -119,7 +119,8 @@ func TestSubfoldersFollowTheAudienceOfTheirFolder(t *testing.T) { // [C41b]
 }
 
 func TestOnlySharedFoldersWithoutReadersAreReassigned(t *testing.T) { // [C41b]
-	server := meeting.Actor{IsServer: true, Roster: roster.State{RemovedPersonIDs: map[meeting.PersonID]bool{librarian.Person: true, shelfOwner.Person: true}}}
+	removed := map[meeting.PersonID]bool{librarian.Person: true, shelfOwner.Person: true}
+	server := meeting.Actor{IsServer: true, Roster: roster.State{RemovedPersonIDs: removed}}
 	reassign := meeting.Reassign{
 		Successor: meeting.Participant{Person: otherLibrarian.Person, Name: "Hà"},
 		Removed:   []meeting.PersonID{shelfOwner.Person},

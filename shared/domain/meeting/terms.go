@@ -15,6 +15,9 @@ import (
 // LapsedRights are what a participant was before the end of a term made them a guest. They get it back if the meeting moves into their
 // term again, and a handover passes it on.
 type LapsedRights struct {
+	// HasLeft is true for a member of the staff who has left by the meeting's day, also if they were a guest anyway. They get no
+	// invitation, and see no restricted item.
+	HasLeft bool `json:"has_left,omitempty"`
 	// IsSet is false for a participant who has lost nothing.
 	IsSet    bool `json:"is_set,omitempty"`
 	Member   bool `json:"member,omitempty"`
@@ -99,6 +102,7 @@ func (d *decision) dayOfTerms() org.Date {
 
 // withoutLapse returns the participant with the rights that they had before a term ended.
 func (p Participant) withoutLapse() Participant {
+	p.Lapsed.HasLeft = false
 	if !p.Lapsed.IsSet {
 		return p
 	}
@@ -125,11 +129,13 @@ func (p Participant) withoutRole(role Role) Participant {
 func (s State) withinTerm(p Participant, room roster.State, day org.Date) Participant {
 	p = p.withoutLapse()
 	standing := room.StandingOn(p.Person, day)
+	hasLeft := standing.HasLeft && !room.People[p.Person].IsOutsider() && !p.HasRole(Projector)
+	p.Lapsed.HasLeft = hasLeft
 	if p.IsGuest() || p.HasRole(Projector) || !(standing.HasLeft || (p.Member && standing.IsOutOfTerm(s.Body))) {
 		return p
 	}
 
-	p.Lapsed = LapsedRights{IsSet: true, Member: p.Member, Chairman: p.Chairman, Chair: p.HasRole(Chair)}
+	p.Lapsed = LapsedRights{HasLeft: hasLeft, IsSet: true, Member: p.Member, Chairman: p.Chairman, Chair: p.HasRole(Chair)}
 	p.Member = false
 	p.Chairman = false
 	p = p.withoutRole(Chair)
@@ -172,7 +178,8 @@ func (s State) wasListedAsMember(who PersonID) bool { return s.People[who].witho
 // hasPredecessors reports whether the meeting lists all who were members on the day before a term began, as far as they still are on a day.
 // For a Chairman, it is enough that it lists the previous one.
 func (s State) hasPredecessors(m org.Membership, room roster.State, day org.Date) bool {
-	earlier := slices.DeleteFunc(room.Org.MembersOn(s.Body, m.From.AddDays(-1)), func(x org.Membership) bool { return x.Person == m.Person })
+	earlier := room.Org.MembersOn(s.Body, m.From.AddDays(-1))
+	earlier = slices.DeleteFunc(earlier, func(x org.Membership) bool { return x.Person == m.Person })
 	isListed := func(x org.Membership) bool { return s.wasListedAsMember(x.Person) }
 	isListedChairman := func(x org.Membership) bool { return x.Role == org.Chairman && isListed(x) }
 	isLeftOut := func(x org.Membership) bool {
@@ -199,29 +206,37 @@ func (s State) withOfficeInBody(p Participant, room roster.State, day org.Date) 
 	return p.withoutRole(Chair).WithMembership(m)
 }
 
-// followTerms makes the participants of a meeting what they are on the day of its next sitting.
+// followTerms makes the participants of a meeting what they are on the day of its next sitting, and those of a poll that is not sent
+// what they are today.
 func (d *decision) followTerms(day org.Date) error {
 	s := d.state
 	room := d.actor.Roster
-	if s.Purpose != ForMeeting {
-		return nil
-	}
-
 	people := maps.Clone(s.People)
 	for who, p := range people {
+		if r := room.PersonOn(who, day); r != room.PersonOn(who, d.dayOfTerms()) {
+			p = p.withRosterEntry(r)
+		}
 		people[who] = s.withOfficeInBody(s.withinTerm(p, room, day), room, day)
 	}
+
 	for _, m := range s.newMembers(room, day) {
 		p, takesPart := people[m.Person]
 		if !takesPart {
 			p, _ = d.actor.participantOn(m.Person, day)
 		}
-		people[m.Person] = p.withoutLapse().WithMembership(m)
+		if takesPart || s.Consultation.Subject == (Subject{}) { // the audience of a poll's subject is not known here
+			people[m.Person] = p.withoutLapse().WithMembership(m)
+		}
 	}
 
 	for _, who := range slices.Sorted(maps.Keys(people)) {
-		if !people[who].equal(s.People[who]) {
-			d.emit("", ParticipantSet{people[who]})
+		switch p := people[who]; {
+		case p.equal(s.People[who]):
+		case s.Purpose == ForOpinions && p.WholeMeetingGuest: // a poll has no guests
+			d.emit("", ParticipantRemoved{who})
+		default:
+			d.emit("", ParticipantSet{p})
+			d.releaseStandInsOfLeaver(p)
 		}
 	}
 
@@ -229,6 +244,12 @@ func (d *decision) followTerms(day org.Date) error {
 		d.followUnitAttendees(day)
 	}
 	return nil
+}
+
+func (d *decision) releaseStandInsOfLeaver(p Participant) {
+	if p.Lapsed.HasLeft && !d.state.People[p.Person].Lapsed.HasLeft {
+		d.releaseStandIns(p.Person)
+	}
 }
 
 // followUnitAttendees takes from a unit's answer the people who do not belong to it on the day, so that the unit is asked again.

@@ -10,7 +10,8 @@ import (
 
 func TestSecretaryNeverFillsTheVacancyOfAChair(t *testing.T) { // [O2]
 	w := newClosedMeeting(t)
-	actor := meeting.Actor{Person: secretary, Roster: roster.State{RemovedPersonIDs: map[meeting.PersonID]bool{viceChair: true, member: true}}}
+	actor := meeting.Actor{Person: secretary}
+	actor.Roster.RemovedPersonIDs = map[meeting.PersonID]bool{viceChair: true, member: true}
 	promote := meeting.SetParticipant{Participant: w.state.People[secretary].WithRole(meeting.Chair)}
 	if _, err := meeting.Decide(w.state, actor, promote, w.now); refusalCode(err) != meeting.BadState {
 		t.Errorf("error %v, want bad_state", err)
@@ -91,7 +92,8 @@ func TestVacanciesAreFilledAfterClosing(t *testing.T) { // [O2]
 			if p := w.state.People[c.allowed]; !p.HasRole(c.role) || p.Position != before.People[c.allowed].Position {
 				t.Errorf("the participant is now %+v", p)
 			}
-			if slices.ContainsFunc(w.state.Vacancies(roster.State{RemovedPersonIDs: removed}, ""), func(v meeting.Vacancy) bool { return v.Ref == c.ref }) {
+			vacancies := w.state.Vacancies(roster.State{RemovedPersonIDs: removed}, "")
+			if slices.ContainsFunc(vacancies, func(v meeting.Vacancy) bool { return v.Ref == c.ref }) {
 				t.Error("the vacancy remains")
 			}
 			if events := w.mustDo(t, secondSecretary, give(c.allowed)); len(events) > 0 {

@@ -67,10 +67,9 @@ func (all FormerNames) Replace(old FormerName, name string, r Renaming, today Da
 
 	lastDay := from.AddDays(-1)
 	_, hadNoDay := all.On(lastDay)
-	out := slices.Clone(all)
+	// The name that is right from now on is no misspelling, so that a correction can be taken back.
+	out := slices.DeleteFunc(slices.Clone(all), func(n FormerName) bool { return n.Until == "" && n.Name == name })
 	if r.IsCorrection || hadNoDay {
-		// The name that is right from now on is no misspelling, so that a correction can be taken back.
-		out = slices.DeleteFunc(out, func(n FormerName) bool { return n.Until == "" && n.Name == name })
 		old = FormerName{Name: old.Name, Right: name}
 	} else {
 		old.Until = lastDay

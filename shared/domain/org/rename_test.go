@@ -40,7 +40,8 @@ func TestNamesHaveDates(t *testing.T) { // [U17]
 
 func TestShortNamesAreOneUnit(t *testing.T) { // [U17]
 	by := Scope{Everything: true, Today: "2026-07-01"}
-	change, _ := Decide(State{}, by, Change{Units: []Unit{{ID: "u", Name: "Phòng Văn hóa - Xã hội", ShortNames: []string{" Phòng VH-XH", ""}}}})
+	unit := Unit{ID: "u", Name: "Phòng Văn hóa - Xã hội", ShortNames: []string{" Phòng VH-XH", ""}}
+	change, _ := Decide(State{}, by, Change{Units: []Unit{unit}})
 	s := Apply(State{}, change)
 
 	if appointed, err := s.Appoint("p", "Chuyên viên", "phòng vh - xh", by.Today); err != nil || len(appointed.Units) > 0 {
@@ -48,5 +49,21 @@ func TestShortNamesAreOneUnit(t *testing.T) { // [U17]
 	}
 	if _, err := Decide(s, by, Change{Units: []Unit{{ID: "v", Name: "Phòng VH-XH"}}}); fmt.Sprint(err) != "id_already_used: unit.name" {
 		t.Errorf("a second unit with the short name: %v", err)
+	}
+}
+
+func TestTitlesFollowTheirUnit(t *testing.T) { // [U17]
+	for _, c := range [][4]string{
+		{"UBND xã Tân Minh", "UBND phường Tân Minh", "Chủ tịch UBND xã", "Chủ tịch UBND phường"},
+		{"UBND xã Tân Minh", "UBND phường An Hòa", "Chủ tịch UBND xã Tân Minh", "Chủ tịch UBND phường An Hòa"},
+		{"UBND xã Tân Minh", "UBND phường Tân Minh", "Công chức văn hóa - xã hội", "Công chức văn hóa - xã hội"},
+		{"Công an xã", "Công an phường", "Trưởng Công an xã", "Trưởng Công an phường"},
+		{"Phòng Kinh tế", "Phòng Đô thị", "Trưởng phòng Kinh tế", "Trưởng phòng Đô thị"},
+	} {
+		s := State{Units: map[UnitID]Unit{"u": {ID: "u", Name: c[0]}}, Positions: []Position{{Person: "p", Unit: "u", Title: c[2]}}}
+		s = Apply(s, s.ProposeTitles(Change{Units: []Unit{{ID: "u", Name: c[1]}}}, "2026-07-01"))
+		if before, after := s.PostOn("p", "2026-06-30").Title, s.PostOn("p", "2026-07-01").Title; before != c[2] || after != c[3] {
+			t.Errorf("%v: got %q, then %q", c, before, after)
+		}
 	}
 }

@@ -109,10 +109,18 @@ var _ = eventTypes.Declare(RoomNamed{}, PersonSet{}, PersonRemoved{})
 func Decide(s State, a Actor, c Command) ([]Event, error) {
 	open, ok := c.(openCommand)
 	isPermitted := a.IsOwner || s.People[a.Person].Has(c.requiredRole()) || (ok && open.isOpenTo(s, a))
+	if isPermitted && s.StandingOn(a.Person, a.Today).HasLeft && !a.IsOwner && !s.WithRightsOn(a.Person, a.Today).Admin {
+		return nil, &Refusal{"out_of_office", "person"}
+	}
 	if !isPermitted {
 		return nil, &Refusal{"not_allowed", "needs the role " + string(c.requiredRole())}
 	}
-	return c.decide(s, a)
+	events, err := c.decide(s, a)
+	if err == nil && s.becomesStandingRecipient(a.Person, events) {
+		return nil, &Refusal{"own_access", "person"}
+	}
+
+	return events, err
 }
 
 func (c SetRoomName) decide(s State, _ Actor) ([]Event, error) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"phonghop/shared/domain/org"
+	"phonghop/shared/text"
 )
 
 // Holder is a person or a unit. Exactly one field is set.
@@ -54,6 +55,9 @@ type Holding struct {
 	With string `json:"with,omitempty"`
 	// Role is set for HoldsMembership.
 	Role org.Role `json:"role,omitempty"`
+	// IsFurtherOffice marks a position other than the first, and a seat in a body other than the Committee. Such an office seldom
+	// passes to the same successor.
+	IsFurtherOffice bool `json:"is_further_office,omitempty"`
 	// Day is the day of a meeting, or the due date of a task. It may be empty.
 	Day org.Date `json:"day,omitempty"`
 	// Item is the number of a restricted item. IsRestricted is true for it, for its tasks, and for a restricted folder.
@@ -72,15 +76,15 @@ type HandOver struct {
 	To Holder `json:"to,omitzero"`
 	// Holdings has the IDs of what passes.
 	Holdings []string `json:"holdings,omitempty"`
-	// FirstDay is the successor's first day. The terms that pass end on the day before. Empty means today.
+	// FirstDay is the successor's first day. The terms that pass end on the day before. Empty means today. It is tomorrow
+	// at the latest, because all but the terms pass at once.
 	FirstDay org.Date `json:"first_day,omitempty"`
+	// KeepsPosition lets the successor keep their own first position beside the predecessor's first one. Otherwise it ends.
+	KeepsPosition bool `json:"keeps_position,omitempty"`
 	// Leaves ends the person's other terms and their account on the day before FirstDay, or dissolves the unit. The successor of a
 	// dissolved unit gets its name as a short name.
 	Leaves bool `json:"leaves,omitempty"`
 }
-
-// MaxHandoverDays is how many days ahead HandOver.FirstDay may be.
-const MaxHandoverDays = 366
 
 func (HandOver) requiredRole() Role { return Administrator }
 
@@ -116,7 +120,9 @@ func (s State) holdings(of Holder, day org.Date) (out []holding) {
 	for _, p := range s.Org.Positions {
 		isOfHolder := p.Person == of.Person || (of.Unit != "" && p.Unit == of.Unit && !s.RemovedPersonIDs[p.Person])
 		if isOfHolder && !p.EndedBefore(day) {
-			add(s.holdingOfPosition(of, p), func(h *handover) { h.passPosition(p) })
+			x := s.holdingOfPosition(of, p)
+			x.IsFurtherOffice = of.Person != "" && p != s.firstPosition(of.Person, day)
+			add(x, func(h *handover) { h.passPosition(p, of.Person != "" && !x.IsFurtherOffice) })
 		}
 	}
 
@@ -143,6 +149,14 @@ func (s State) holdings(of Holder, day org.Date) (out []holding) {
 	return out
 }
 
+// firstPosition returns the position that a person's title begins with on a day, or the zero Position.
+func (s State) firstPosition(who PersonID, day org.Date) org.Position {
+	if held := s.Org.PositionsOn(who, day); len(held) > 0 {
+		return held[0]
+	}
+	return org.Position{}
+}
+
 func (s State) holdingOfPosition(of Holder, p org.Position) Holding {
 	out := Holding{
 		Kind:  HoldsPosition,
@@ -166,9 +180,8 @@ func holdingsInBody(b org.Body, of Holder, day org.Date) (out []holding) {
 
 	for _, m := range b.Members {
 		if m.Person == of.Person && !m.EndedBefore(day) {
-			add(Holding{Kind: HoldsMembership, Key: "/" + string(m.From), Role: m.Role}, func(h *handover, b *org.Body) {
-				h.passMembership(b, m)
-			})
+			x := Holding{Kind: HoldsMembership, Key: "/" + string(m.From), Role: m.Role, IsFurtherOffice: !b.IssuesForOtherMeetings}
+			add(x, func(h *handover, b *org.Body) { h.passMembership(b, m) })
 		}
 	}
 
@@ -200,7 +213,7 @@ func (s State) CheckHandOver(a Actor, c HandOver) error {
 	successor := s.Org.Units[c.To.Unit]
 
 	switch {
-	case !(org.Period{From: day}).IsValid() || day > a.Today.AddDays(MaxHandoverDays):
+	case !(org.Period{From: day}).IsValid() || day > a.Today.AddDays(1):
 		return &Refusal{"invalid", "first_day"}
 	case !s.IsHolder(c.From):
 		return &Refusal{"not_found", "from"}
@@ -284,8 +297,12 @@ func (h *handover) endPosition(p org.Position) {
 	}
 }
 
-func (h *handover) passPosition(p org.Position) {
+// passPosition also passes the place in the order of precedence, if p is a person's first position and that place is higher.
+func (h *handover) passPosition(p org.Position, isFirst bool) {
 	h.endPosition(p)
+	if isFirst {
+		h.takePlaceOfPredecessor(p)
+	}
 
 	next := p
 	next.From = max(p.From, h.FirstDay)
@@ -293,11 +310,26 @@ func (h *handover) passPosition(p org.Position) {
 	next.Unit = cmp.Or(h.To.Unit, p.Unit)
 	if h.To.Person != "" {
 		next.Until = "" // the end may be the predecessor's last day
-		next.Main = p.Title != ""
+		next.Main = isFirst && p.Title != ""
 	}
 
 	if next.IsValid() && !slices.ContainsFunc(h.Org.PositionsOf(next.Person), next.ConflictsWith) {
 		h.Org = org.Apply(h.Org, org.Change{Positions: []org.Position{next}})
+	}
+}
+
+func (h *handover) takePlaceOfPredecessor(p org.Position) {
+	own := h.firstPosition(h.To.Person, h.FirstDay)
+	if isSamePost := own.Title == p.Title && own.Unit == p.Unit; own.Person != "" && !isSamePost && !h.KeepsPosition {
+		h.endPosition(own)
+	}
+
+	from := h.People[h.From.Person]
+	to := h.People[h.To.Person]
+	if text.ComparePrecedence(from.Order, to.Order) < 0 {
+		to.Order = from.Order
+		to.Sector = cmp.Or(from.Sector, to.Sector)
+		h.setPerson(to)
 	}
 }
 

@@ -98,7 +98,8 @@ func (s State) advanceDay(today org.Date, c org.Change) []Event {
 		return hadOtherName && s.Day < today
 	}
 
-	if slices.ContainsFunc(c.Positions, differs) || slices.ContainsFunc(s.Org.Positions, differs) || slices.ContainsFunc(c.Units, isRenamed) {
+	hasMoved := slices.ContainsFunc(c.Positions, differs) || slices.ContainsFunc(s.Org.Positions, differs)
+	if hasMoved || slices.ContainsFunc(c.Units, isRenamed) {
 		return []Event{DayBegun{today}}
 	}
 	return nil

@@ -38,3 +38,32 @@ func (s State) isStandingRecipient(group GroupID) bool {
 	}
 	return false
 }
+
+// becomesStandingRecipient reports whether events would name their sender, an administrator without the role Secretary, as a recipient
+// in a further default, in person or in a group.
+func (s State) becomesStandingRecipient(sender PersonID, events []Event) bool {
+	if p := s.People[sender]; !p.IsAdmin() || p.IsSecretary() {
+		return false
+	}
+
+	next := s
+	for _, e := range events {
+		next = e.apply(next)
+	}
+
+	for id, b := range next.Org.Bodies {
+		for kind, issuing := range b.Documents {
+			if next.namesRecipient(issuing, sender) && !s.namesRecipient(s.Org.Bodies[id].Documents[kind], sender) {
+				return true
+			}
+		}
+	}
+
+	return false
+}
+
+func (s State) namesRecipient(i org.Issuing, who PersonID) bool {
+	return slices.ContainsFunc(i.Recipients, func(r org.Recipient) bool {
+		return r.Person == who || slices.Contains(s.GroupPeople(GroupID(r.Group), ""), who)
+	})
+}

@@ -102,12 +102,12 @@ func (x Standing) HasLostCapacity(body org.BodyID, capacity []org.CapacityLine) 
 	})
 }
 
-// hasLostTitle reports whether some positions contain a title, other than as its deputy, and all of those have ended.
+// hasLostTitle reports whether some positions contain a title, other than as its deputy, and none of those is held on a day.
 func hasLostTitle(positions []org.Position, title string, day org.Date) bool {
 	held := slices.DeleteFunc(slices.Clone(positions), func(p org.Position) bool {
 		return !strings.Contains(strings.ReplaceAll(org.UnitKey(p.Title), org.UnitKey("Phó "+title), ""), org.UnitKey(title))
 	})
-	return len(held) > 0 && !slices.ContainsFunc(held, func(p org.Position) bool { return !p.EndedBefore(day) })
+	return len(held) > 0 && !slices.ContainsFunc(held, func(p org.Position) bool { return day == "" || p.Contains(day) })
 }
 
 // MembersOn returns the memberships of a body on a day, without the people who have left.
@@ -118,4 +118,24 @@ func (s State) MembersOn(body org.BodyID, day org.Date) []org.Membership {
 // PeopleOn is like SortedPeople, without those who have left by a day.
 func (s State) PeopleOn(day org.Date) []Person {
 	return slices.DeleteFunc(s.SortedPeople(), func(p Person) bool { return s.StandingOn(p.ID, day).HasLeft })
+}
+
+// WithRightsOn returns a person on the roster without their roles in the room if they have left by a day. An administrator keeps them
+// while no other one is in office, because somebody must be able to correct the terms.
+func (s State) WithRightsOn(id PersonID, day org.Date) Person {
+	p := s.People[id]
+	if !p.HasAnyRole() || !s.StandingOn(id, day).HasLeft {
+		return p
+	}
+
+	for other, q := range s.People {
+		if q.Admin && s.StandingOn(other, day).MayTakeWork() {
+			return p.WithRoles()
+		}
+	}
+
+	if p.Admin {
+		return p.WithRoles(Administrator)
+	}
+	return p.WithRoles()
 }

@@ -20,6 +20,7 @@ func roomWith(positions []org.Position, memberships ...org.Membership) State {
 func TestStanding(t *testing.T) { // [U16]
 	ended := org.Period{Until: lastDay}
 	endedPost := org.Position{Person: "p", Title: "Chuyên viên", Period: ended}
+	endedSeat := org.Membership{Person: "p", Period: ended}
 	expired := roomWith(nil)
 	expired.People["p"] = Person{ID: "p", Kind: KindPerson, Until: lastDay}
 	removed := PersonRemoved{Person: "p", Day: dayAfter}.apply(roomWith(nil))
@@ -28,15 +29,15 @@ func TestStanding(t *testing.T) { // [U16]
 		room               State
 		hasLeft, outOfTerm bool
 	}{
-		"nothing is recorded":      {room: roomWith(nil)},
-		"the only post ends":       {room: roomWith([]org.Position{endedPost}), hasLeft: true, outOfTerm: true},
-		"a later post follows":     {room: roomWith([]org.Position{endedPost, {Person: "p", Period: org.Period{From: "2026-08-01"}}})},
-		"he retires as a member":   {room: roomWith([]org.Position{endedPost}, org.Membership{Person: "p"})},
-		"only the membership ends": {room: roomWith([]org.Position{{Person: "p"}}, org.Membership{Person: "p", Period: ended}), outOfTerm: true},
-		"he was only a member":     {room: roomWith(nil, org.Membership{Person: "p", Period: ended}), hasLeft: true, outOfTerm: true},
-		"the account expires":      {room: expired, hasLeft: true, outOfTerm: true},
-		"the account is removed":   {room: removed, hasLeft: true, outOfTerm: true},
-		"the account is locked":    {room: PersonLocked{Person: "p", On: true}.apply(roomWith(nil, org.Membership{Person: "p"}))},
+		"nothing is recorded":    {room: roomWith(nil)},
+		"the only post ends":     {room: roomWith([]org.Position{endedPost}), hasLeft: true, outOfTerm: true},
+		"a later post follows":   {room: roomWith([]org.Position{endedPost, {Person: "p", Period: org.Period{From: "2026-08-01"}}})},
+		"he retires as a member": {room: roomWith([]org.Position{endedPost}, org.Membership{Person: "p"})},
+		"only his seat ends":     {room: roomWith([]org.Position{{Person: "p"}}, endedSeat), outOfTerm: true},
+		"he was only a member":   {room: roomWith(nil, endedSeat), hasLeft: true, outOfTerm: true},
+		"the account expires":    {room: expired, hasLeft: true, outOfTerm: true},
+		"the account is removed": {room: removed, hasLeft: true, outOfTerm: true},
+		"the account is locked":  {room: PersonLocked{Person: "p", On: true}.apply(roomWith(nil, org.Membership{Person: "p"}))},
 	} {
 		before := c.room.StandingOn("p", lastDay)
 		after := c.room.StandingOn("p", dayAfter)

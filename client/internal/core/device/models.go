@@ -66,7 +66,7 @@ type PersonRow struct {
 	Unit      string
 	// IsProjector is true for the room's projector account.
 	IsProjector bool
-	// IsOutsider is true for a guest from outside the office. Until is the last day of that account, if the user may know it.
+	// IsOutsider is true for a guest from outside the office. Until is the last day of an account, if the user may know it.
 	IsOutsider bool
 	Until      org.Date
 	// IsAdmin is true for an administrator, who manages accounts and the server.
@@ -94,6 +94,7 @@ func (p PersonRow) Person() roster.Person {
 		Sector:    p.Sector,
 		Admin:     p.IsAdmin,
 		Roles:     p.Roles,
+		Until:     p.Until,
 	}
 	if p.IsProjector {
 		out.Kind = roster.KindProjector
@@ -103,7 +104,6 @@ func (p PersonRow) Person() roster.Person {
 
 	if p.IsOutsider {
 		out.Kind = roster.KindOutsider
-		out.Until = p.Until
 	}
 
 	return out

@@ -34,7 +34,8 @@ type Document struct {
 
 // Annex is an annex (phụ lục). It begins on a new page, and its pages are numbered by themselves (Decree 30/2020, annex I).
 type Annex struct {
-	// Label is such as "Phụ lục II", Title is in upper case, and Reference names the document to which the annex belongs. Each may be empty.
+	// Label is such as "Phụ lục II", Title is in upper case, and Reference names the document to which the annex belongs.
+	// Each may be empty.
 	Label, Title, Reference string
 	Body                    []Block
 }

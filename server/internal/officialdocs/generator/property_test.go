@@ -329,7 +329,8 @@ func (m *randomMeeting) checkAttendance(documents map[string]string) {
 
 // mustBeReviewed reports whether the minutes cannot be submitted because a person spoke while recorded as absent from a sitting.
 func (m *randomMeeting) mustBeReviewed(sitting int, name string) bool {
-	problems := slices.Concat(m.state.Review(m.state.MinutesOf(""), roster.State{}), m.state.Review(m.state.MinutesOf("staff"), roster.State{}))
+	problems := m.state.Review(m.state.MinutesOf(""), roster.State{})
+	problems = append(problems, m.state.Review(m.state.MinutesOf("staff"), roster.State{})...)
 	return slices.ContainsFunc(problems, func(p meeting.Problem) bool {
 		who, _ := m.state.Person(p.Person)
 		return p.Kind == meeting.AbsentSpeaker && p.Sitting == sitting && who.Name == name

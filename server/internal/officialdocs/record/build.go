@@ -100,6 +100,7 @@ func (b *meetingRecordBuilder) endSitting(at time.Time) {
 func (b *meetingRecordBuilder) finish() Meeting {
 	s := b.state
 	out := BuildPlannedMeeting(s)
+	out.People = b.withoutSuccessors(out.People)
 	out.Consultation = b.finishConsultation()
 	minutes, isIssued := s.OfficialDocument(meeting.OfficialRef{Type: official.Minutes}).InForce()
 	out.HasIssuedMinutes = isIssued && minutes.Source.Hash == ""
@@ -131,6 +132,21 @@ func (b *meetingRecordBuilder) finish() Meeting {
 
 	out.Notes = b.buildEntriesWithNotes(nil, "", out.Sittings)
 	out.markAbsentSpeakers()
+	return out
+}
+
+// withoutSuccessors returns the people of a closed meeting as they were before anybody took over its documents.
+func (b *meetingRecordBuilder) withoutSuccessors(people []Person) (out []Person) {
+	for _, p := range people {
+		isSuccessor := slices.ContainsFunc(b.state.Handovers, func(h meeting.HandedOver) bool { return h.To == p.Person })
+		if n := len(b.sittings); isSuccessor && n > 0 && b.state.Phase == meeting.Closed {
+			p = b.sittings[n-1].people[p.Person]
+		}
+		if p.Person != "" {
+			out = append(out, p)
+		}
+	}
+
 	return out
 }
 

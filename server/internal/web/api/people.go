@@ -157,7 +157,7 @@ func (h *PeopleHandler) savePerson(r httpx.Request, c roster.SetPerson) (out ros
 	return h.Registry.Roster().State().People[c.Person.ID], nil
 }
 
-// requireSecondFactorOfNewAdmin closes the connections of somebody who has become an administrator, if the profile makes them sign in again.
+// requireSecondFactorOfNewAdmin closes the connections of a new administrator, if the profile makes them sign in again.
 func (h *PeopleHandler) requireSecondFactorOfNewAdmin(before roster.State, person roster.PersonID) {
 	isNewAdmin := h.Registry.Roster().State().People[person].Admin && !before.People[person].Admin
 	if isNewAdmin && before.Profile.Policy().AdminSecondFactor {

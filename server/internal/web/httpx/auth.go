@@ -135,6 +135,8 @@ func (a *Authenticator) callerFor(token string, session account.Session) (Caller
 	if !room.StandingOn(p.ID, a.ExpiryDay()).MaySignIn() {
 		return Caller{}, errSessionOfLockedAccount
 	}
+
+	p = room.WithRightsOn(p.ID, a.ExpiryDay())
 	if (a.Directory != nil && a.Directory.HasIDConflict(session.Person)) || !a.meetsPolicy(room.Profile.Policy(), p, session) {
 		return Caller{}, errSignInRequired
 	}

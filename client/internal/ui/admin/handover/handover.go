@@ -22,6 +22,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -53,21 +54,23 @@ type page struct {
 	successor *deskui.IDDropDown[roster.Holder]
 	firstDay  *deskui.DayInput
 	leaves    *form.OptionGroup
+	keeps     *form.OptionGroup
 	// chosen has the IDs of the holdings that pass, in no particular order.
 	chosen []string
 }
 
-func openForm(env shell.Env, host *pane.Host, from roster.Holder, all protocol.Holdings) {
+func openForm(env shell.Env, host *pane.Host, from roster.Holder, all protocol.Holdings) *page {
 	p := &page{env: env, host: host, view: env.RoomAdmin.Org(), from: from, all: all}
 	p.form = form.New(host, "handover", string(from.Person), string(from.Unit))
 	for _, h := range all.Holdings {
-		if !h.IsRestricted && h.Kind != roster.HoldsSignature {
+		if !h.IsRestricted && !h.IsFurtherOffice && h.Kind != roster.HoldsSignature {
 			p.chosen = append(p.chosen, h.ID())
 		}
 	}
 
 	standing := p.view.Room.StandingOn(from.Person, p.view.Me.Today)
-	firstDay := p.view.Me.Today
+
+	var firstDay org.Date // only the administrator knows whether the predecessor still works today
 	if standing.LastDay != "" {
 		firstDay = standing.LastDay.AddDays(1)
 	}
@@ -83,17 +86,24 @@ func openForm(env shell.Env, host *pane.Host, from roster.Holder, all protocol.H
 	p.firstDay = deskui.AddDayInput(p.form, i18n.T("handover.first_day"), firstDay, true)
 	p.leaves = form.NewOptionGroup(true, []string{i18n.T(leavesKey)})
 	p.leaves.Set(0, standing.HasLeft || p.view.Room.Org.Units[from.Unit].Dissolved)
-	p.form.NonTextControlValues = func() any { return []any{p.successor.Selected(), p.leaves.SelectedIndex()} }
+	p.keeps = form.NewOptionGroup(true, []string{i18n.T("handover.keeps_position")})
+	p.form.NonTextControlValues = func() any { return []any{p.successor.Selected(), p.leaves.SelectedIndex(), p.keeps.SelectedIndex()} }
 	p.form.Save = p.save
 
 	objects := []fyne.CanvasObject{
 		widget.NewText(cmp.Or(p.view.Room.NameOf(from), i18n.T("desk.not_in_roster")), widget.StyleHeading),
 		p.successor.Field,
 		p.firstDay.Field,
+		section.Note(i18n.T("handover.first_day_help")),
 		widget.NewWrappingRow(0, p.leaves.Buttons[0]),
 		section.Note(i18n.T(helpKey)),
 	}
+	if from.Person != "" {
+		objects = append(objects, widget.NewWrappingRow(0, p.keeps.Buttons[0]))
+	}
+
 	p.form.Open(i18n.T("handover.title"), i18n.T("handover.title"), append(objects, p.buildHoldings()...)...)
+	return p
 }
 
 func (p *page) newSuccessorField() *deskui.IDDropDown[roster.Holder] {
@@ -241,11 +251,16 @@ func refusalText(code string) string {
 
 func (p *page) save() error {
 	c := roster.HandOver{
-		From:     p.from,
-		To:       p.successor.Selected(),
-		Holdings: slices.Clone(p.chosen),
-		FirstDay: p.firstDay.Day(),
-		Leaves:   p.leaves.SelectedIndex() == 0,
+		From:          p.from,
+		To:            p.successor.Selected(),
+		Holdings:      slices.Clone(p.chosen),
+		FirstDay:      p.firstDay.Day(),
+		Leaves:        p.leaves.SelectedIndex() == 0,
+		KeepsPosition: p.keeps.SelectedIndex() == 0,
+	}
+	if c.FirstDay > p.view.Me.Today.AddDays(1) {
+		p.form.ShowFieldError(p.firstDay.Input, i18n.T("handover.first_day_far"))
+		return nil
 	}
 	if c.To == (roster.Holder{}) && (len(c.Holdings) > 0 || !c.Leaves) {
 		return &session.Error{Code: "needs_successor"}
@@ -255,7 +270,7 @@ func (p *page) save() error {
 	p.env.RoomAdmin.HandOver(c, &remaining, p.form.BeginRequest(func() {
 		if len(remaining.Refused) > 0 {
 			p.env.Shell.ShowError(i18n.T("handover.partly"))
-			openForm(p.env, p.host, p.from, remaining)
+			openForm(p.env, p.host, p.from, remaining).firstDay.Field.SetText(datefmt.Day(c.FirstDay))
 		} else {
 			p.env.Shell.ShowSuccess(i18n.T("handover.done"))
 		}

@@ -6,6 +6,7 @@ import (
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
@@ -37,6 +38,7 @@ func TestRestrictedItemPassesOnlyIfChosen(t *testing.T) { // [U18]
 		openHandover(w)
 		w.ExpectSnapshot("handover")
 
+		w.Fill(i18n.T("handover.first_day"), datefmt.Day(org.DateOf(r.Now())))
 		w.Tap(i18n.T("handover.title"))
 		w.ExpectText(i18n.Refusal("needs_successor"))
 
@@ -65,6 +67,11 @@ func TestAdministratorIsToldOfWorkThatWaitsForALeaver(t *testing.T) { // [U18]
 		w := r.Open(apptest.Secretary)
 		w.Tap(viceChairName)
 		w.ExpectText(i18n.T("handover.group_tasks"))
+
+		w = r.OpenSection("people")
+		w.Tap(viceChairName)
+		w.Tap(i18n.T("accounts.unlock"))
+		apptest.ExpectEqual(r, "the last day", r.Roster().People[apptest.ViceChair].Until, "")
 	})
 }
 

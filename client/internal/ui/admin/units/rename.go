@@ -46,11 +46,29 @@ func (up *Pages) askWhyRenamed(c org.Change, onSaved func()) bool {
 
 	f := form.New(up.host)
 	question := deskui.AddRenamingFields(f, v.Me.Today)
+	titles := v.Room.Org.ProposeTitles(c, v.Me.Today)
+	retitles := form.NewOptionGroup(true, []string{i18n.T("renaming.titles")}, 0)
+	if len(titles.RemovedPositions) > 0 {
+		objects = append(objects, widget.NewWrappingRow(0, retitles.Buttons[0]))
+	}
+	for i, old := range titles.RemovedPositions {
+		objects = append(objects, widget.NewText(old.Title+" › "+titles.Positions[i].Title, widget.StyleSecondary))
+	}
+
 	f.Save = func() (err error) {
-		if c.Renaming, err = question.Value(); err == nil {
-			up.service.ChangeOrg(c, f.BeginRequest(onSaved))
+		change := c
+		if change.Renaming, err = question.Value(); err != nil {
+			return err
 		}
-		return err
+
+		if retitles.SelectedIndex() == 0 {
+			titles := v.Room.Org.ProposeTitles(change, v.Me.Today)
+			change.Positions = titles.Positions
+			change.RemovedPositions = titles.RemovedPositions
+		}
+
+		up.service.ChangeOrg(change, f.BeginRequest(onSaved))
+		return nil
 	}
 
 	f.Open(i18n.T("renaming.title"), i18n.T("common.save"), append([]fyne.CanvasObject{question.Object}, objects...)...)

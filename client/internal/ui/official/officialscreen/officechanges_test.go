@@ -14,6 +14,7 @@ import (
 func TestSecretaryReplacesASignerWhoHasLeft(t *testing.T) { // [U16]
 	apptest.Run(t, func(r *apptest.Room) {
 		closeMeeting(r, submitted, approved)
+		r.AdvanceClock(24 * time.Hour)
 		r.ChangeRoster(roster.HandOver{From: roster.Holder{Person: apptest.Chair}, Leaves: true})
 
 		w := r.Open(apptest.Secretary)

@@ -149,7 +149,7 @@ func TestSecretaryChoosesWhoApprovesAfterTheChairWasRemoved(t *testing.T) {
 			w.Tap("Lê Thu Hà")
 			press(w, "issuing.vacancy_assign")
 
-			w.ExpectNoText(i18n.T("issuing.vacancy_choose"))
+			w.ExpectText(i18n.T("issuing.replace_signer")) // the minutes still print the former chair
 			if step := r.State().NextOfficialStep(apptest.Reporter, minutesRef, r.Now()); step != official.StepApprove {
 				r.T.Errorf("the chosen member's step is %q", step)
 			}
