@@ -1,3 +1,5 @@
+//go:build !js
+
 package meeting
 
 import (
@@ -9,6 +11,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
+// Only the server decides a handover, so the browser client leaves this file out.
+
 // HandOver is the server's command to pass on what a person or a unit holds in a meeting (SPEC [U18]). Ballots, recusals, replies and
 // the record of what was held stay as they are.
 type HandOver struct {
@@ -19,48 +23,15 @@ type HandOver struct {
 	Item ItemID
 }
 
-// HandedOver records a handover in a meeting that has been held, or in a poll that has been sent. It belongs to the meeting stream.
-type HandedOver struct {
-	From PersonID `json:"from"`
-	To   PersonID `json:"to"`
-	// Item is a restricted item, or "" for the roles in the meeting. JoinsAudience is true if the successor did not see the item before.
-	Item          ItemID `json:"item,omitempty"`
-	JoinsAudience bool   `json:"joins_audience,omitempty"`
-}
+// Kind implements Command.
+func (HandOver) Kind() string { return "meeting.hand_over" }
 
-// Kind implements Command or Body.
-func (HandOver) Kind() string   { return "meeting.hand_over" }
-func (HandedOver) Kind() string { return "meeting.handed_over" }
-
-var (
-	_ = declare(command[HandOver]{
-		byServer:        (*decision).handOver,
-		onShelf:         (*decision).handOver,
-		purposes:        meetingsAndPolls,
-		ignoresVoteBase: true,
-	})
-	_ = declareEvent(StreamMeeting, State.applyHandedOver)
-)
-
-func (s State) applyHandedOver(b HandedOver, _ Event) State {
-	s.Handovers = append(slices.Clip(s.Handovers), b)
-	return s
-}
-
-// hasHandedOver reports whether a person has passed on an item or, for "", their roles, and has not got that back since.
-func (s State) hasHandedOver(who PersonID, item ItemID) (has bool) {
-	for _, h := range s.Handovers {
-		if h.Item == item && (h.From == who || h.To == who) {
-			has = h.From == who
-		}
-	}
-	return has
-}
-
-// JoinedByHandover reports whether a person sees an item only to finish somebody's work, and so is not among those who considered it.
-func (s State) JoinedByHandover(who PersonID, item ItemID) bool {
-	return slices.ContainsFunc(s.Handovers, func(h HandedOver) bool { return h.To == who && h.Item == item && h.JoinsAudience })
-}
+var _ = declare(command[HandOver]{
+	byServer:        (*decision).handOver,
+	onShelf:         (*decision).handOver,
+	purposes:        meetingsAndPolls,
+	ignoresVoteBase: true,
+})
 
 // handoverState is a meeting as a handover sees it from the successor's first day, which may be empty.
 type handoverState struct {

@@ -209,5 +209,10 @@ func resolveLink(file, label, target string) (string, Link) {
 	case strings.Contains(name, "/"):
 		return label + " (" + strings.Replace(name, "../", "docs/", 1) + ")", Link{}
 	}
+
+	if _, err := fs.Stat(docs.Guides, "vi/"+name); err != nil { // the members' browser program has only their own guides
+		return label, Link{}
+	}
+
 	return label, Link{name, anchor}
 }

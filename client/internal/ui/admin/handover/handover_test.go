@@ -65,7 +65,7 @@ func TestAdministratorIsToldOfWorkThatWaitsForALeaver(t *testing.T) { // [U18]
 		r.ChangeRoster(roster.HandOver{From: roster.Holder{Person: apptest.ViceChair}, FirstDay: org.DateOf(r.Now()), Leaves: true})
 
 		w := r.Open(apptest.Secretary)
-		w.Tap(viceChairName)
+		w.Tap(i18n.T("inbox.hand_over") + ": " + viceChairName)
 		w.ExpectText(i18n.T("handover.group_tasks"))
 
 		w = r.OpenSection("people")
