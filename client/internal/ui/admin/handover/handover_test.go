@@ -69,7 +69,7 @@ func TestAdministratorIsToldOfWorkThatWaitsForALeaver(t *testing.T) { // [U18]
 		w.ExpectText(i18n.T("handover.group_tasks"))
 
 		w = r.OpenSection("people")
-		w.Tap(viceChairName)
+		w.Tap(i18n.JoinWithDots(viceChairName, i18n.T("handover.has_left")))
 		w.Tap(i18n.T("accounts.unlock"))
 		apptest.ExpectEqual(r, "the last day", r.Roster().People[apptest.ViceChair].Until, "")
 	})

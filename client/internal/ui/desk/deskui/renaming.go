@@ -76,6 +76,7 @@ func AddRenamingFields(f *form.Form, today org.Date) *RenamingFields {
 	day.Hidden = true
 	x.reason.OnChange = func() {
 		day.Hidden = x.reason.SelectedIndex() != isCalledSoFromDay
+		f.ShowSaveError(nil)
 		f.Refresh()
 	}
 
