@@ -90,6 +90,8 @@ func (m *month) confirmUntidyStaff() {
 	confirm.Titles = []roster.WrittenTitle{
 		{Position: org.Position{Person: chair, Title: "Chủ tịch"}, Title: "Chủ tịch UBND xã"},
 		{Position: org.Position{Person: deputy, Title: "Phó Chủ tịch"}, Title: "Phó Chủ tịch UBND xã"},
+		{Position: org.Position{Person: headOfOffice, Title: "Chánh Văn phòng"}, Title: "Chánh Văn phòng HĐND và UBND xã"},
+		{Position: org.Position{Person: secretary, Title: "Chuyên viên"}, Title: "Chuyên viên Văn phòng HĐND và UBND xã"},
 		{Position: m.positionOf("front", "CT", "Ủy ban MTTQ Việt Nam xã"), Title: "Chủ tịch"},
 		{Position: org.Position{Person: "council", Title: "PCT", Unit: official.CouncilUnit}, Title: "Phó Chủ tịch"},
 	}

@@ -56,6 +56,9 @@ func (m *month) reportOnMonth() {
 	}
 
 	m.setTime(date(time.April, 6, 8, 0))
+	m.announceMeeting("april", date(time.April, 9, 8, 0))
+	m.announceMeeting("may", date(time.May, 7, 8, 0))
+
 	const path = "/v1/statistics/report?from=2027-03-01&until=2027-03-31&format="
 	var exported []byte
 	m.call(secretary, http.MethodGet, path+"pdf", nil, &exported)
@@ -76,6 +79,13 @@ func (m *month) reportOnMonth() {
 	m.expectNotAllowed(chair, http.MethodGet, path+"pdf", nil)
 	m.expectNotAllowed(chair, http.MethodGet, path+"docx", nil)
 	m.call(chair, http.MethodGet, path+"xlsx", nil, &exported)
+}
+
+func (m *month) announceMeeting(id string, starts time.Time) {
+	m.send(secretary, id,
+		meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Starts: starts.UTC(), Body: official.CommitteeBody}},
+		meeting.AddItem{ID: "report", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Tình hình kinh tế - xã hội"}},
+		meeting.Publish{})
 }
 
 // checkAddedReport checks that the report that is added to the committee's session has the figures of the exported one, and

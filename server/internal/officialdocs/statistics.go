@@ -34,6 +34,7 @@ func (s *Service) StatisticsReport(
 	office.Meeting.Body = cmp.Or(query.Body, office.Office.Org.IssuingBody("").ID)
 	requester := office.Office.People[caller]
 	data := generator.Statistics{Statistics: figures, Office: office, Requester: requester.Honorific.Before(requester.Name)}
+	data.Planned = s.Statistics.PlannedStarts(query)
 
 	file := File{Name: query.FileName(format), IsLarge: true}
 	switch {
@@ -70,7 +71,7 @@ func (s *Service) withStatistics(ctx context.Context, t officialText) (officialT
 		return t, errNotOfficeStatistics
 	}
 
-	report := generator.Statistics{Statistics: figures, Office: t.data}
+	report := generator.Statistics{Statistics: figures, Office: t.data, Planned: s.Statistics.PlannedStarts(query)}
 	t.Document = t.data.ForApproval(report.Document(), t.history)
 	return t, nil
 }

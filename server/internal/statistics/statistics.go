@@ -54,11 +54,7 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 	}
 
 	isWholeOffice := protocol.GetsOfficeStatistics(room.People[roster.PersonID(person)])
-	list := slices.DeleteFunc(s.meetingsOf(person, isWholeOffice), func(m protocol.MeetingSummary) bool {
-		isOfOtherBody := q.Body != "" && m.Body != q.Body
-		isOfOtherUnit := q.Unit != "" && !room.Org.IsWithin(m.HostUnit, q.Unit)
-		return isOfOtherBody || isOfOtherUnit
-	})
+	list := slices.DeleteFunc(s.meetingsOf(person, isWholeOffice), func(m protocol.MeetingSummary) bool { return !selects(q, room.Org, m) })
 	slices.SortStableFunc(list, func(a, b protocol.MeetingSummary) int { return a.Since.Compare(b.Since) })
 
 	names := room.Org.On(q.Until)
@@ -73,6 +69,31 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 	}
 
 	return total.finish(), nil
+}
+
+// selects reports whether a meeting is of the body and the unit that q asks for.
+func selects(q protocol.StatisticsQuery, structure org.State, m protocol.MeetingSummary) bool {
+	return (q.Body == "" || m.Body == q.Body) && (q.Unit == "" || structure.IsWithin(m.HostUnit, q.Unit))
+}
+
+// PlannedStarts returns when the office's announced meetings that match q will start, from now until a month after the period,
+// earliest first (SPEC [H91]). Show them only to those for whom protocol.GetsOfficeStatistics is true.
+func (s *Service) PlannedStarts(q protocol.StatisticsQuery) (out []time.Time) {
+	until, _ := time.Parse(time.DateOnly, string(q.Until)) // an invalid period has no coming meetings
+	end := org.Date(until.AddDate(0, 0, 1).AddDate(0, 1, 0).Format(time.DateOnly))
+	structure := s.registry.Roster().State().Org
+	now := s.registry.Now()
+
+	for _, m := range s.registry.Catalog().PublishedMeetings() {
+		isMeeting := m.Purpose != string(meeting.ForOpinions)
+		isPending := m.Since.IsZero() && m.Phase != string(meeting.Closed) && m.Cancelled == "" && !m.IsPostponed
+		if isMeeting && isPending && m.Starts.After(now) && org.DateOf(m.Starts) < end && selects(q, structure, m) {
+			out = append(out, m.Starts)
+		}
+	}
+
+	slices.SortFunc(out, time.Time.Compare)
+	return out
 }
 
 func (s *Service) meetingsOf(person string, isWholeOffice bool) []protocol.MeetingSummary {

@@ -30,6 +30,8 @@ type Document struct {
 	QRCode QRCode
 	// Annexes follow the signatures. They have no passages, so they cannot be edited, and no template prints them.
 	Annexes []Annex
+	// TemplateFields are further fields for an office's template, by name. They have no passages.
+	TemplateFields map[string]string
 }
 
 // Annex is an annex (phụ lục). It begins on a new page, and its pages are numbered by themselves (Decree 30/2020, annex I).

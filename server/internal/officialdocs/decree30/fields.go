@@ -48,6 +48,9 @@ func (p Document) Fields() map[string][]Line {
 	add("quyền hạn, chức vụ", p.Right.Lines...)
 	add("người ký bên trái", p.Left.Name)
 	add("nơi nhận", p.recipientLines()...)
+	for name, value := range p.TemplateFields {
+		add(name, value)
+	}
 
 	return out
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -28,11 +29,12 @@ func TestInvitationNamesOnlyOfficialGroupsThatAreWhollyInvited(t *testing.T) {
 
 	delete(data.Office.People, "left")
 	var got []string
-	for _, entry := range data.inviteeEntries() {
-		got = append(got, entry.id)
+	for _, block := range data.inviteeBlocks() {
+		got = append(got, block.(decree30.BlockGroup).ID)
 	}
 
-	if want := []string{"person m2", "group Tổ đủ", "person m5", "person m6", "person m7", "person guest"}; !slices.Equal(got, want) {
+	want := []string{"person m2", "group Tổ đủ", "person m5", "person m6", "person m7", "item guests", "person guest"}
+	if !slices.Equal(got, want) {
 		t.Errorf("invitees = %q, want %q", got, want)
 	}
 }

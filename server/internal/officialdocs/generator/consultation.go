@@ -46,7 +46,10 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 		decree30.BlockGroup{ID: "members", Blocks: []decree30.Block{s.consultedMembersTable()}},
 		s.proposalPart(),
 		decree30.Paragraph("Trên đây là kết quả lấy ý kiến bằng văn bản, kính trình "+s.summaryAddressee()+" xem xét./."))
-	return s.issue(official.OpinionSummary, out, time.Time{}), nil
+
+	out = s.issue(official.OpinionSummary, out, time.Time{})
+	out.Recipients = slices.Insert(out.Recipients, 0, "Như trên")
+	return out, nil
 }
 
 // consultationCourse states how and when the members were asked, and how many answered.
@@ -63,8 +66,10 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	}
 
 	if vote.Cause == meeting.ClosedManually {
-		deadline += ". Việc lấy ý kiến kết thúc lúc " + s.formatDateTime(vote.Closed) +
-			s.terms(", khi không còn thành viên nào phải trả lời")
+		deadline += ". Việc lấy ý kiến kết thúc lúc " + s.formatDateTime(vote.Closed)
+		if vote.Result.Cast == len(c.Members) {
+			deadline += s.terms(", sau khi tất cả thành viên đã trả lời")
+		}
 	}
 
 	signed := 0
@@ -78,7 +83,7 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 		}
 	}
 
-	counts := fmt.Sprintf("Số phiếu gửi đi: %d. Số phiếu nhận được và được tính: %d", len(c.Members), vote.Result.Cast)
+	counts := fmt.Sprintf("Số phiếu gửi đi: %d. Số phiếu hợp lệ thu về: %d", len(c.Members), vote.Result.Cast)
 	if signed > 0 {
 		counts += fmt.Sprintf(", trong đó %d phiếu có chữ ký số", signed)
 	}
@@ -92,8 +97,8 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	}
 
 	out := []decree30.Block{
-		paragraphPart("sent", fmt.Sprintf("Phiếu lấy ý kiến được gửi qua hệ thống phòng họp không giấy lúc %s. Người duyệt gửi: %s.",
-			s.formatDateTime(c.Sent), approver)),
+		paragraphPart("sent", fmt.Sprintf("Được sự đồng ý của %s, phiếu lấy ý kiến đã được gửi qua hệ thống phòng họp không giấy lúc %s.",
+			approver, s.formatDateTime(c.Sent))),
 	}
 	if recusals := s.rollRemarks(vote.Roll, poll.Result{}, c.People); len(recusals) > 0 {
 		out = append(out, paragraphPart("recusals", strings.Join(recusals, " ")))
@@ -134,7 +139,7 @@ func (s MeetingData) consultationRule() string {
 	case r.Base == poll.OfMembers && s.Meeting.Consultation.Questions[0].Result.Members > len(s.Meeting.Consultation.Members):
 		text = "Nội dung được thông qua khi " + share + " đồng ý."
 	case r.Base == poll.OfMembers:
-		text = "Nội dung được thông qua khi " + share + s.terms(" đồng ý. Tổng số thành viên là số người được gửi phiếu.")
+		text = "Nội dung được thông qua khi " + share + " được lấy ý kiến đồng ý."
 	default:
 		text = "Nội dung được thông qua khi " + r.Need.Phrase(poll.OfBallotsCast).Render(s.translate) + " nhận được là đồng ý."
 	}
@@ -189,7 +194,7 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 
 	counts := fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d", r.For-len(r.SilentConsent), r.Against, r.Neutral)
 	if missing := len(members) - r.Cast; missing > 0 {
-		counts += fmt.Sprintf("; không có phiếu được tính: %d", missing)
+		counts += fmt.Sprintf("; không có phiếu hợp lệ: %d", missing)
 	}
 
 	out := append(questionBlocks(n, v),
@@ -239,9 +244,9 @@ func (s MeetingData) choiceLabel(v meeting.Voting, b poll.Ballot) string {
 
 func (s MeetingData) consultedMembersTable() decree30.Table {
 	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Họ và tên", Width: 40},
-		{Title: "Chức vụ", Width: 38}, {Title: "Trả lời lúc", Width: 36}, {Title: "Ghi chú", Width: 40}}}
+		{Title: "Chức vụ", Width: 38}, {Title: "Ghi nhận lúc", Width: 36}, {Title: "Ghi chú", Width: 40}}}
 	for n, m := range s.Meeting.Consultation.Members {
-		received := "Không có phiếu được tính"
+		received := "Không có phiếu hợp lệ"
 		if len(m.Answer.Ballots) > 0 {
 			received = datefmt.Stamp(m.Answer.At.In(s.Zone))
 		}
@@ -255,7 +260,7 @@ func (s MeetingData) consultedMemberNotes(m record.ConsultedMember) string {
 	var notes []string
 	switch {
 	case m.Answer.EnteredBy != "":
-		notes = append(notes, "thư ký nhập từ phiếu giấy vào thời điểm này")
+		notes = append(notes, "trả lời bằng phiếu giấy")
 	case m.Answer.IsSigned() && m.Answer.Form.Signature.Trusted:
 		notes = append(notes, "ký số")
 	case m.Answer.IsSigned():

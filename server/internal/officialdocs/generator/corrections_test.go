@@ -49,7 +49,7 @@ func TestDocumentsFollowCorrectedAttendance(t *testing.T) {
 		"Thành viên dự họp: 6/7",
 		"Lê Văn G., Ủy viên (vắng có lý do)",
 		"Lê Văn D., Ủy viên (đến lúc 09 giờ 15)",
-		"có mặt khi biểu quyết 06 (sáu)",
+		"Khi biểu quyết có mặt 6/7",
 		"là vắng mặt: đồng chí Lê Văn D., Ủy viên; đồng chí Lê Văn G.",
 		"là có mặt: đồng chí Lê Văn H.",
 	)

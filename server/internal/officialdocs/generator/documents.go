@@ -2,7 +2,6 @@ package generator
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"phonghop/server/internal/officialdocs/decree30"
@@ -13,7 +12,7 @@ import (
 // Invitation returns the invitation to the meeting. Time and place come before the lists, which can be long.
 func (s MeetingData) Invitation() (decree30.Document, error) {
 	plan := s.Meeting.Invitation
-	greeting := capitalize(strings.TrimSpace(s.issuerName(official.Invitation) + " trân trọng kính mời các đại biểu:"))
+	greeting := withSpace(s.issuerName(official.Invitation)) + "trân trọng kính mời các đại biểu dự " + titleAsNoun(plan.Title)
 	out := decree30.Document{
 		Title:   "Giấy mời " + plan.Title,
 		Author:  s.Room,
@@ -21,14 +20,11 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 		Kind:    "GIẤY MỜI",
 		Subject: []string{"Dự " + titleAsNoun(plan.Title)},
 		QRCode:  decree30.QRCode{Link: s.Link, Caption: "Quét mã để xem tài liệu (trong mạng của cơ quan)"},
+
+		TemplateFields: map[string]string{"tới dự": plan.Title},
 	}
 
-	var invitees, agenda []decree30.Block
-	entries := s.inviteeEntries()
-	for n, entry := range entries {
-		invitees = append(invitees, paragraphPart(entry.id, "- "+entry.text+listPunctuation(n, len(entries))))
-	}
-
+	var agenda []decree30.Block
 	for _, item := range plan.Agenda {
 		agenda = append(agenda, s.agendaLine(item))
 	}
@@ -39,13 +35,12 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 	}
 
 	out.Body = slices.Concat([]decree30.Block{
-		decree30.Paragraph(greeting),
-		decree30.LabeledParagraph("Tới dự", plan.Title+"."),
+		decree30.Paragraph(capitalize(greeting) + ", cụ thể như sau:"),
 		decree30.LabeledParagraph("Thời gian", when+"."),
 		decree30.LabeledParagraph("Địa điểm", textOrFillInBlank(plan.Place)+"."),
 		decree30.LabeledParagraph("Chủ trì", textOrFillInBlank(s.capitalizedNameWithHonorific(plan.Chair))+"."),
 		decree30.BlockGroup{ID: "invited", Blocks: []decree30.Block{decree30.Heading{Text: "Thành phần:", Level: 1}}},
-	}, orBlankLines(invitees), []decree30.Block{
+	}, orBlankLines(s.inviteeBlocks()), []decree30.Block{
 		decree30.Heading{Text: "Chương trình:", Level: 1}, decree30.BlockGroup{ID: "programme", Blocks: orBlankLines(agenda)},
 	}, s.contactBlocks(official.Invitation, plan.Secretaries), []decree30.Block{
 		decree30.Paragraph("Đề nghị đại biểu nghiên cứu tài liệu và dự họp đúng thành phần, thời gian./."),

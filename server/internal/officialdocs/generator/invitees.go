@@ -66,18 +66,53 @@ func (s MeetingData) invitedGroups() []namedGroup {
 	return append(out, s.officialGroups()...)
 }
 
-// inviteeEntries lists who is invited: the meeting's body, then groups and the remaining people by rank, then units (SPEC [O30]).
-// A group is named only if all its people are invited.
-func (s MeetingData) inviteeEntries() []listEntry {
+// isItemGuest reports whether a person is invited only to single items.
+func isItemGuest(p record.Person) bool { return p.HasRole(meeting.Guest) && !p.Member }
+
+// inviteeBlocks lists who is invited to the whole meeting, and then the guests of single items (SPEC [O30]). It does not say of which
+// items, because the audience of a restricted item is not public.
+func (s MeetingData) inviteeBlocks() []decree30.Block {
 	plan := s.Meeting.Invitation
-	// A unit stands for the people whom it adds, so that its answer does not change an invitation that has been issued.
-	people := slices.DeleteFunc(slices.Clone(plan.Invitees), func(p record.Person) bool {
-		return slices.ContainsFunc(plan.Units, func(u record.InvitedUnit) bool { return slices.Contains(u.Added, p.Person) })
-	})
+	var people, itemGuests []record.Person
+	for _, p := range plan.Invitees {
+		switch {
+		case slices.ContainsFunc(plan.Units, func(u record.InvitedUnit) bool { return slices.Contains(u.Added, p.Person) }):
+			// A unit stands for the people whom it adds, so that its answer does not change an invitation that has been issued.
+		case isItemGuest(p):
+			itemGuests = append(itemGuests, p)
+		default:
+			people = append(people, p)
+		}
+	}
+
+	entries := s.inviteeEntries(people, append([]record.Person{plan.Chair}, plan.Secretaries...))
+	for _, u := range plan.Units {
+		entries = append(entries, listEntry{"unit " + string(u.ID), "Đại diện " + u.Name})
+	}
+
+	out := dashedList(entries)
+	if len(itemGuests) > 0 {
+		out = append(out, paragraphPart("item guests", "Mời dự nội dung có liên quan:"))
+		out = append(out, dashedList(s.inviteeEntries(itemGuests, nil))...)
+	}
+
+	return out
+}
+
+func dashedList(entries []listEntry) (out []decree30.Block) {
+	for n, entry := range entries {
+		out = append(out, paragraphPart(entry.id, "- "+entry.text+listPunctuation(n, len(entries))))
+	}
+	return out
+}
+
+// inviteeEntries sorts people and lists them: the meeting's body, then groups and the remaining people by rank. A group is named
+// only if all its people are among people or hosts.
+func (s MeetingData) inviteeEntries(people, hosts []record.Person) []listEntry {
 	slices.SortStableFunc(people, func(a, b record.Person) int { return text.ComparePrecedence(a.Order, b.Order) })
 
-	isInvited := map[meeting.PersonID]bool{plan.Chair.Person: true}
-	for _, p := range slices.Concat(people, plan.Secretaries) {
+	isInvited := map[meeting.PersonID]bool{}
+	for _, p := range slices.Concat(people, hosts) {
 		isInvited[p.Person] = true
 	}
 
@@ -99,10 +134,6 @@ func (s MeetingData) inviteeEntries() []listEntry {
 		default:
 			out = append(out, entry)
 		}
-	}
-
-	for _, u := range plan.Units {
-		out = append(out, listEntry{"unit " + string(u.ID), "Đại diện " + u.Name})
 	}
 
 	return out

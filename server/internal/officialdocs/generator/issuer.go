@@ -120,7 +120,7 @@ func (s MeetingData) recipientName(kind official.Kind, r org.Recipient) string {
 	case kind == official.Invitation:
 		return "Như thành phần"
 	case slices.ContainsFunc(s.Meeting.People, func(p record.Person) bool { return p.HasRole(meeting.Guest) }):
-		return s.terms("Đại biểu được mời dự cả phiên họp")
+		return s.terms("Thành phần dự phiên họp") // a guest of single items does not receive it
 	}
 
 	return "Đại biểu dự họp"

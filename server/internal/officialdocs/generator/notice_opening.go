@@ -62,33 +62,55 @@ func (s MeetingData) noticeAttendanceText(sitting record.Sitting) string {
 		return ""
 	}
 
-	var parts []string
-	if sitting.MemberCount > 0 {
-		members := fmt.Sprintf(s.terms("%d/%d thành viên "), sitting.MembersAttending, sitting.MemberCount)
-		parts = append(parts, strings.TrimSpace(members+s.Office.Org.Bodies[s.Meeting.Body].Name))
+	guests := s.guestsText(sitting)
+	switch {
+	case sitting.MemberCount == 0 && guests == "":
+		return ""
+	case sitting.MemberCount == 0:
+		return ". Dự họp có " + guests
 	}
 
+	members := fmt.Sprintf(s.terms(". Dự họp có %d/%d thành viên "), sitting.MembersAttending, sitting.MemberCount)
+	members = strings.TrimSpace(members + s.Office.Org.Bodies[s.Meeting.Body].Name)
+	if guests == "" {
+		return members
+	}
+
+	return members + ". Cùng dự có " + guests
+}
+
+// guestsText lists the groups and units that were represented, after one "đại diện". A guest who has neither is given by position,
+// before them if that guest outranks them all. The remaining guests are counted. It names no person.
+func (s MeetingData) guestsText(sitting record.Sitting) string {
+	var before, delegations, after []string
 	others := sitting.Unnamed
-	for _, a := range s.guestsInNotice(sitting) {
-		switch name := s.delegationOf(a, sitting); {
-		case name == "":
+	for _, p := range s.guestsInNotice(sitting) {
+		switch name := s.delegationOf(p); {
+		case slices.Contains(delegations, name):
+		case name != "":
+			delegations = append(delegations, name)
+		case p.Position == "" || slices.Contains(slices.Concat(before, after), p.FullPosition()):
 			others++
-		case !slices.Contains(parts, name):
-			parts = append(parts, name)
+		case len(delegations) == 0:
+			before = append(before, p.FullPosition())
+		default:
+			after = append(after, p.FullPosition())
 		}
 	}
 
-	list := strings.Join(parts, "; ")
-	switch {
-	case others > 0 && list == "":
-		list = fmt.Sprintf("%d người", others)
-	case others > 0:
-		list += fmt.Sprintf(" và %d người khác", others)
-	case list == "":
-		return ""
+	if len(delegations) > 0 {
+		before = append(before, "đại diện "+strings.Join(delegations, ", "))
 	}
 
-	return ". Dự họp có " + list
+	list := strings.Join(slices.Concat(before, after), "; ")
+	switch {
+	case others == 0:
+		return list
+	case list == "":
+		return sentence("%s người", others)
+	}
+
+	return sentence("%s và %s người khác", list, others)
 }
 
 // guestsInNotice returns, by rank, who attended other than as a member, chair or secretary. It omits a guest who came only for
@@ -107,27 +129,14 @@ func (s MeetingData) guestsInNotice(sitting record.Sitting) (out []record.Person
 	return out
 }
 
-// delegationOf returns for whom a guest attended: an official group, a unit, or else the guest's own office. It is "" for a person
-// without a position.
-func (s MeetingData) delegationOf(p record.Person, sitting record.Sitting) string {
+// delegationOf returns the official group, or else the unit, for which a guest attended. It is "" if there is neither.
+func (s MeetingData) delegationOf(p record.Person) string {
 	for _, g := range s.officialGroups() {
-		switch {
-		case !slices.Contains(g.people, p.Person):
-		case slices.ContainsFunc(g.people, func(id meeting.PersonID) bool { return !sitting.Attendee(id).Attended }):
-			return "đại diện " + g.text
-		default:
+		if slices.Contains(g.people, p.Person) {
 			return g.text
 		}
 	}
-
-	switch {
-	case s.unitOf(p) != "":
-		return "đại diện " + p.Unit
-	case p.Position != "":
-		return s.nameWithHonorific(p)
-	}
-
-	return ""
+	return s.unitOf(p)
 }
 
 // unitOf returns the unit for which a person speaks, or "" if that is the body's own.

@@ -28,22 +28,22 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 		})
 	}
 
-	members, absent, standIns, others := s.attendeeLists(sitting)
+	lists := s.attendeeLists(sitting)
 	count := fmt.Sprintf("%d/%d", sitting.MembersAttending, sitting.MemberCount)
 	if item, _ := s.Meeting.Item(s.Item); item.Restricted {
-		count = fmt.Sprint(len(members), " (thuộc thành phần của nội dung này)")
+		count = fmt.Sprint(len(lists.members), " (thuộc thành phần của nội dung này)")
 	} else {
 		if text := s.attendanceAtOpeningText(sitting); text != "" {
 			out.Blocks = append(out.Blocks, decree30.Paragraph(text))
 		}
 		if sitting.MemberCount > maxMembersListedByName {
 			out.Blocks = append(out.Blocks, s.attendanceAsCount(sitting)...)
-			members = nil
-			absent = nil
+			lists.members = nil
+			lists.absent = nil
 		}
 	}
 
-	othersTitle := s.terms("Đại biểu mời và đại biểu khác: ")
+	othersTitle := "Cùng dự: "
 	if sitting.MemberCount == 0 { // the list then has the chair too
 		othersTitle = "Đại biểu dự họp: "
 	}
@@ -52,10 +52,12 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 		title   string
 		entries []listEntry
 	}{
-		{s.terms("Thành viên dự họp: ") + count, members},
-		{fmt.Sprint(s.terms("Thành viên vắng mặt: "), len(absent)), absent},
-		{fmt.Sprint("Dự thay: ", len(standIns)), standIns},
-		{fmt.Sprint(othersTitle, len(others)), others},
+		{s.terms("Thành viên dự họp: ") + count, lists.members},
+		{fmt.Sprint(s.terms("Thành viên vắng mặt: "), len(lists.absent)), lists.absent},
+		{fmt.Sprint("Dự thay: ", len(lists.standIns)), lists.standIns},
+		{fmt.Sprint(s.terms("Đại biểu mời: "), len(lists.guests)), lists.guests},
+		{fmt.Sprint(s.terms("Đại biểu mời dự nội dung có liên quan: "), len(lists.itemGuests)), lists.itemGuests},
+		{fmt.Sprint(othersTitle, len(lists.others)), lists.others},
 	} {
 		for n, line := range list.entries {
 			if n == 0 {
@@ -103,7 +105,10 @@ func (s MeetingData) attendanceAsCount(sitting record.Sitting) []decree30.Block 
 	return out
 }
 
-func (s MeetingData) attendeeLists(sitting record.Sitting) (members, absent, standIns, others []listEntry) {
+// attendeeLists holds the lists of people in the minutes of a sitting. A meeting without members lists its guests among the others.
+type attendeeLists struct{ members, absent, standIns, guests, itemGuests, others []listEntry }
+
+func (s MeetingData) attendeeLists(sitting record.Sitting) (out attendeeLists) {
 	inAudience := s.nameablePersonFilter()
 	for _, a := range sitting.Attendees {
 		line := listEntry{"person " + string(a.Person), s.capitalizedNameWithHonorific(a.Participant)}
@@ -121,17 +126,22 @@ func (s MeetingData) attendeeLists(sitting record.Sitting) (members, absent, sta
 
 		switch {
 		case !a.Attended:
-			absent = append(absent, line)
+			out.absent = append(out.absent, line)
 		case a.Member:
-			members = append(members, line)
+			out.members = append(out.members, line)
 		case a.StandInFor != "":
-			standIns = append(standIns, line)
-		case a.Person != sitting.Secretary.Person:
-			others = append(others, line)
+			out.standIns = append(out.standIns, line)
+		case a.Person == sitting.Secretary.Person:
+		case sitting.MemberCount == 0 || !a.IsGuest():
+			out.others = append(out.others, line)
+		case isItemGuest(a.Participant):
+			out.itemGuests = append(out.itemGuests, line)
+		default:
+			out.guests = append(out.guests, line)
 		}
 	}
 
-	return members, absent, standIns, others
+	return out
 }
 
 // attendanceNotes returns remarks on a person's attendance, such as an absence, a late arrival or attendance by
@@ -213,7 +223,7 @@ func (s MeetingData) attendanceAtOpeningText(sitting record.Sitting) string {
 	case q.Needed == 0:
 		return text + "."
 	case q.IsMet() && q.Members <= 10: // "tối thiểu 3/4" would read as three quarters
-		return text + fmt.Sprintf(s.terms(", đủ điều kiện tiến hành phiên họp (tối thiểu %d trong %d thành viên)."), q.Needed, q.Members)
+		return text + fmt.Sprintf(s.terms(", đủ điều kiện tiến hành phiên họp (cần ít nhất %d thành viên)."), q.Needed)
 	case q.IsMet():
 		return text + fmt.Sprintf(s.terms(", đủ điều kiện tiến hành phiên họp (tối thiểu %d/%d thành viên)."), q.Needed, q.Members)
 	}

@@ -326,7 +326,7 @@ func (s MeetingData) tellersText(v record.VoteSetting) string {
 	return "Ban kiểm phiếu: " + s.joinPeople(v.Tellers, "; ") + "."
 }
 
-// voteBlocks returns the text about a vote. For an announced vote, the text has the counts in digits and words, and the
+// voteBlocks returns the text about a vote. For an announced vote, the text has the counts and the
 // voting rule. For a cancelled vote, it has the reason.
 func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	if v.State == meeting.Cancelled {
@@ -334,16 +334,18 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	}
 
 	w := s.voteOutcomeFor(v)
-	how := "Hình thức: " + w.votingMethodText()
-	if v.Plan.InAdvance {
-		how = "Thời gian: từ " + s.formatDateTime(v.Opened) + " đến " + s.formatEnd(v.Opened, v.Closed)
-	}
-
-	out := []decree30.Block{decree30.Paragraph(voteIntro(v) + " " + how + ". " + w.translatePhrase(v.Result.Rule.SourcePhrase()) + ".")}
+	out := []decree30.Block{decree30.Paragraph(s.voteOpening(v) + " " + w.translatePhrase(v.Result.Rule.SourcePhrase()) + ".")}
 	out = append(out, decree30.Paragraphs(s.tellersText(v.Setting))...)
 
-	counts := strings.Join(s.voteCounts(v), "; ")
-	out = append(out, decree30.Paragraph("Kết quả: "+counts+"."))
+	counts := s.countsSentence(v)
+	verdict := w.resultSentence(v.Result)
+	if counts == "" {
+		counts = "Kết quả: " + strings.Join(s.voteCounts(v), "; ") + "."
+	} else if figures, ok := strings.CutPrefix(verdict, "Thông qua: "); ok && v.Result.Reason == poll.Majority {
+		verdict = "Nội dung được thông qua với " + figures
+	}
+
+	out = append(out, decree30.Paragraph(counts))
 	if len(v.Plan.Poll.Grades) > 0 {
 		out = append(out, gradesTable(w, true))
 	}
@@ -351,7 +353,7 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 		out = append(out, paragraphPart("dissent", dissent))
 	}
 
-	out = append(out, decree30.Text{Runs: []decree30.Run{{Text: w.resultSentence(v.Result) + ".", Bold: true}}})
+	out = append(out, decree30.Text{Runs: []decree30.Run{{Text: verdict + ".", Bold: true}}})
 	for _, text := range slices.Concat(w.correctionTexts(), s.rollRemarks(v.Roll, v.Result, v.Setting.People), s.voteRemarks(v)) {
 		out = append(out, decree30.Paragraph(text))
 	}
@@ -361,6 +363,49 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	}
 
 	return out
+}
+
+// voteOpening states what was voted on, and how.
+func (s MeetingData) voteOpening(v record.Vote) string {
+	method := s.voteOutcomeFor(v).votingMethodText()
+	switch {
+	case v.Plan.InAdvance:
+		return voteIntro(v) + " Thời gian: từ " + s.formatDateTime(v.Opened) + " đến " + s.formatEnd(v.Opened, v.Closed) + "."
+	case voteLabel(v.Voting) != "Biểu quyết":
+		return voteIntro(v) + " Hình thức: " + method + "."
+	}
+
+	opening := s.terms("Phiên họp biểu quyết nội dung “") + trimQuestion(v.Plan.Question) + "” theo hình thức " + method + "."
+	return joinSentences(opening, votedText(v.Setting))
+}
+
+// countsSentence tells the counts of an open vote for or against, in which the members present chose among the usual options. It is ""
+// for any other vote, whose figures need the full list of voteCounts.
+func (s MeetingData) countsSentence(v record.Vote) string {
+	r := v.Result
+	p := v.Plan.Poll
+	item, _ := s.Meeting.Item(s.Item)
+	isOpenApproval := p.Method == poll.Approve && p.Mode != poll.Secret && !v.Plan.InAdvance
+	isOfMembers := r.Members > 0 && r.Voters == r.Members && r.NonMembers == 0 && !v.CountsStandIns && !item.Restricted
+	hasOwnLabels := slices.ContainsFunc(p.Options, func(o poll.Option) bool { return o.Label != "" })
+	if !isOpenApproval || !isOfMembers || hasOwnLabels || r.IssuedBallots+r.InvalidBallots+r.BlankBallots > 0 {
+		return ""
+	}
+
+	var parts []counted
+	total := 0
+	w := s.voteOutcomeFor(v)
+	for _, row := range append(w.resultRows(), w.nonVoterRows()[0]) {
+		choice := strings.TrimPrefix(text.LowerFirst(row.label), "có mặt ")
+		parts = append(parts, counted{row.count, s.terms("thành viên ") + choice})
+		total += row.count
+	}
+
+	if total == 0 || total != r.Present {
+		return ""
+	}
+
+	return fmt.Sprintf(s.terms("Khi biểu quyết có mặt %d/%d thành viên, trong đó %s."), r.Present, r.Members, countedParts(parts...))
 }
 
 // dissentText names those who voted against in an open vote. It is "" unless the ballots account for the announced figure, which

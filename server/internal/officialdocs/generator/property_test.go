@@ -284,7 +284,7 @@ var (
 	sittingHeading = regexp.MustCompile(`(?m)^Buổi \d+$`)
 	attendingRatio = regexp.MustCompile(`(?:Thành viên dự họp: |Dự họp có )(\d+)/(\d+)`)
 	listHeading    = regexp.MustCompile(
-		`(?m)^(Thành viên dự họp|Thành viên vắng mặt|Dự thay|Đại biểu mời và đại biểu khác): .*\n((?:\d+\. .*\n)*)`,
+		`(?m)^(Thành viên dự họp|Thành viên vắng mặt|Dự thay|Đại biểu mời[^:]*|Cùng dự): .*\n((?:\d+\. .*\n)*)`,
 	)
 )
 

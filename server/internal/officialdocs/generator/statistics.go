@@ -23,6 +23,8 @@ type Statistics struct {
 	Office MeetingData
 	// Requester is the person whose meetings the workbook counts, unless it counts all.
 	Requester string
+	// Planned holds the starts of the coming meetings that the report announces, earliest first.
+	Planned []time.Time
 }
 
 const (
@@ -53,7 +55,11 @@ func (s Statistics) Document() decree30.Document {
 }
 
 func (s Statistics) reportSections() []reportSection {
-	return []reportSection{s.meetingSection(), s.pollSection(), s.taskSection()}
+	out := []reportSection{s.meetingSection(), s.pollSection(), s.taskSection()}
+	if work := joinSentences(s.remainingTasksText(), s.plannedMeetingsText()); work != "" {
+		out = append(out, reportSection{title: "NHIỆM VỤ THỜI GIAN TỚI", paragraphs: []string{work}})
+	}
+	return out
 }
 
 func (s Statistics) report(sections []reportSection, hasAnnexOfTables bool) decree30.Document {
@@ -109,16 +115,8 @@ func (s Statistics) annex(label, title string, body []decree30.Block) decree30.A
 }
 
 func (s Statistics) opening(topic string) string {
-	var limits []string
 	if s.today() <= string(s.Until) && s.calendarPeriodName() != "" {
-		limits = append(limits, "tính đến ngày "+datefmt.Day(s.today()))
-	}
-	if s.RestrictedItems > 0 {
-		limits = append(limits, sentence("không kể %s nội dung có thành phần hạn chế", s.RestrictedItems))
-	}
-
-	if len(limits) > 0 {
-		topic += " (" + strings.Join(limits, "; ") + ")"
+		topic += " (tính đến ngày " + datefmt.Day(s.today()) + ")"
 	}
 	return s.issuer() + " báo cáo " + topic + " như sau:"
 }
@@ -181,10 +179,20 @@ func (s Statistics) inPeriod() string {
 	return "Trong kỳ báo cáo"
 }
 
-// hasHeld begins a sentence that counts meetings or polls. The office is its subject only if all of them are counted.
+// host returns the name of the office if it held all the meetings, and all of its meetings are counted. Otherwise it returns "".
+func (s Statistics) host() string {
+	name := s.Office.Office.Org.IssuingBody("").Name
+	hasOtherBody := slices.ContainsFunc(s.Bodies, func(b protocol.BodyFigures) bool { return b.Name != "" && b.Name != name })
+	if !s.WholeOffice || s.selectionText() != "" || hasOtherBody {
+		return ""
+	}
+	return name
+}
+
+// hasHeld begins the sentence that counts the meetings.
 func (s Statistics) hasHeld() string {
-	if s.WholeOffice && s.selectionText() == "" {
-		return s.inPeriod() + ", cơ quan đã tổ chức"
+	if host := s.host(); host != "" {
+		return s.inPeriod() + ", " + host + " đã tổ chức"
 	}
 	return s.inPeriod() + " có"
 }
@@ -205,9 +213,12 @@ func (s Statistics) meetingSection() reportSection {
 func (s Statistics) meetingsText() string {
 	var parts []string
 	for _, body := range s.Bodies {
-		if body.Name == "" {
+		switch body.Name {
+		case "":
 			parts = append(parts, sentence("%s cuộc họp khác", body.Meetings))
-		} else {
+		case s.host():
+			parts = append(parts, sentence("%s %s", body.Meetings, inTerms(body.IsCouncil, "phiên họp")))
+		default:
 			parts = append(parts, sentence("%s %s của %s", body.Meetings, inTerms(body.IsCouncil, "phiên họp"), body.Name))
 		}
 	}
@@ -365,7 +376,7 @@ func (s Statistics) pollSection() reportSection {
 	}
 
 	if len(s.Polls) > 0 {
-		out.paragraphs[0] = sentence("%s %s đợt lấy ý kiến%s.", s.hasHeld(), len(s.Polls), repliesText(replies))
+		out.paragraphs[0] = sentence("%s có %s đợt lấy ý kiến%s.", s.inPeriod(), len(s.Polls), repliesText(replies))
 	}
 	if s.isTooLongToList(len(s.Polls)) {
 		out.table.Rows = nil
@@ -416,11 +427,40 @@ func (s Statistics) taskSection() reportSection {
 		out.table.Rows = append(out.table.Rows, append([]string{""}, taskCells("Tổng cộng", s.UnitTotal)...))
 	}
 
-	if s.UnitTotal.TasksOverdue > 0 {
-		out.paragraphs = append(out.paragraphs, "Đề nghị các đơn vị, cá nhân khẩn trương hoàn thành nhiệm vụ đã quá hạn.")
+	return out
+}
+
+func (s Statistics) remainingTasksText() string {
+	var parts []string
+	if n := s.UnitTotal.TasksOverdue; n > 0 {
+		parts = append(parts, sentence("khẩn trương hoàn thành %s nhiệm vụ đã quá hạn", n))
+	}
+	if n := s.UnitTotal.TasksOpen; n > 0 {
+		parts = append(parts, sentence("tiếp tục thực hiện %s nhiệm vụ còn lại", n))
 	}
 
-	return out
+	if len(parts) == 0 {
+		return ""
+	}
+	return "Các đơn vị, cá nhân " + joinWithAnd(parts) + "."
+}
+
+// plannedMeetingsText gives no titles, which might tell what a restricted item is about.
+func (s Statistics) plannedMeetingsText() string {
+	const maxDaysNamed = 3
+	var days []string
+	for _, start := range s.Planned {
+		days = append(days, s.dateText(start))
+	}
+
+	switch days = slices.Compact(days); {
+	case len(days) == 0:
+		return ""
+	case len(days) > maxDaysNamed:
+		return sentence("Tổ chức %s cuộc họp đã có lịch, từ ngày %s đến ngày %s.", len(s.Planned), days[0], days[len(days)-1])
+	}
+
+	return sentence("Tổ chức %s cuộc họp đã có lịch vào ngày %s.", len(s.Planned), joinWithAnd(days))
 }
 
 func taskCells(name string, u protocol.UnitFigures) []string {
@@ -477,8 +517,11 @@ func (s Statistics) method() (out []decree30.Block) {
 	if s.selectionText() != "" {
 		source = "Số liệu" + s.selectionText()
 	}
-	source += " được tổng hợp từ hệ thống phòng họp không giấy lúc " + s.Office.formatDateTime(s.At) +
-		". Không tính tài liệu, kết quả biểu quyết, ý kiến và nhiệm vụ của nội dung có thành phần hạn chế."
+	source += " được tổng hợp từ hệ thống phòng họp không giấy lúc " + s.Office.formatDateTime(s.At) + "."
+	if s.RestrictedItems > 0 {
+		source += sentence(" Không tính tài liệu, kết quả biểu quyết, ý kiến và nhiệm vụ của %s nội dung có thành phần hạn chế.",
+			s.RestrictedItems)
+	}
 
 	for i, entry := range [][2]string{
 		{"Phạm vi", source},

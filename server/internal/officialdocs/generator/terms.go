@@ -8,7 +8,7 @@ import (
 )
 
 var councilTerms = strings.NewReplacer("thành viên", "đại biểu", "Thành viên", "Đại biểu", "THÀNH VIÊN", "ĐẠI BIỂU",
-	"phiên họp", "kỳ họp", "Phiên họp", "Kỳ họp", "Đại biểu mời và đại biểu khác", "Khách mời", "đại biểu mời", "khách mời")
+	"phiên họp", "kỳ họp", "Phiên họp", "Kỳ họp", "Đại biểu mời", "Khách mời", "đại biểu mời", "khách mời")
 
 // inTerms returns fixed wording in the terms of a body: a council has deputies and holds sessions. It must not be given
 // text that a person has entered.

@@ -172,7 +172,7 @@ func TestNoteTypedDuringAVotePrecedesItsResult(t *testing.T) {
 	s.mustExecute(secretary, meeting.TakeNote{Item: "fee", Note: "n", Text: "Vướng mặt bằng"})
 	s.now = s.now.Add(10 * time.Second)
 	s.mustExecute(chairman, meeting.CloseVote{Item: "fee", Vote: "v"}, meeting.AnnounceVote{Item: "fee", Vote: "v"})
-	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "Ghi nhận tại phiên họp:\n- Vướng mặt bằng.\nBiểu quyết")
+	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "Ghi nhận tại phiên họp:\n- Vướng mặt bằng.\nPhiên họp biểu quyết")
 }
 
 func TestMinutesNameWhoMissedAVoteAfterAnEarlyOpening(t *testing.T) {

@@ -25,6 +25,12 @@ func (s *meetingScript) protocolText(data MeetingData, item meeting.ItemID, v *r
 	return plainText(doc)
 }
 
+// These match the figures of a vote that the minutes tell in a sentence.
+var (
+	presentInSentence = regexp.MustCompile(`Khi biểu quyết có mặt (\d+)/(\d+)`)
+	againstInSentence = regexp.MustCompile(`(\d+) thành viên (không tán thành|không đồng ý)`)
+)
+
 // figureAfter returns the first number after one of the labels, which are alternatives of a regular expression. It
 // ignores case, and returns -1 if there is no such number.
 func figureAfter(text, labels string) int {
@@ -61,6 +67,13 @@ func (m *randomMeeting) checkVoteDocuments() {
 			inMinutes := plainText(decree30.Document{Body: data.voteBlocks(v)})
 
 			verdict := vote.resultSentence(v.Result)
+			inMinutes = strings.Replace(inMinutes, "Nội dung được thông qua với ", "Thông qua: ", 1)
+			inMinutes = presentInSentence.ReplaceAllString(inMinutes, "khi biểu quyết $1, tổng số thành viên $2")
+			inMinutes = againstInSentence.ReplaceAllString(inMinutes, "$2 $1")
+			if data.countsSentence(v) != "" { // it omits a count of 0
+				inMinutes += " không tán thành 0"
+			}
+
 			if !strings.HasPrefix(protocol, strings.Join(append(slices.Clone(minutes.Head.Issuer), minutes.Head.Number), "\n")) ||
 				!strings.Contains(protocol, verdict) || !strings.Contains(inMinutes, verdict) {
 				m.t.Fatalf("the issuer or the verdict differs between\n%s\nand\n%s", protocol, plainText(minutes))
