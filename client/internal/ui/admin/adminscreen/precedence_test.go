@@ -33,6 +33,10 @@ func TestConfirmPrecedence(t *testing.T) {
 		w.ExpectRow("Nguyễn Văn Quang", "Bí thư", i18n.T("precedence.sector.party"), i18n.T("precedence.proposed"))
 		w.ExpectSnapshot("precedence")
 
+		w.EditCell("Bùi Văn Tâm", 1, "Chuyên viên")
+		w.ExpectText(i18n.T("precedence.no_unit", "Chuyên viên"))
+		w.EditCell("Bùi Văn Tâm", 1, "Trưởng thôn Đông")
+
 		w.EditCell("Mai Văn Phú", 1, "Tổng Giám đốc")
 		w.TapAction(i18n.T("precedence.confirm"))
 		w.ExpectSnapshot("precedence-groups")

@@ -3,6 +3,7 @@
 package precedence
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -92,12 +93,12 @@ func (p *page) list() section.Listing {
 	room := p.room()
 	d := p.choices.draft(room)
 	l := section.Listing{Columns: []table.Column{
-		section.Whole("desk.person_name", 170, 1),
-		section.Column("precedence.title_column", 170, 3),
-		{Title: i18n.T("precedence.printed"), Width: 200, Stretch: 4, WideOnly: true},
-		section.Filter("precedence.sector", 160, 0),
+		section.Whole("desk.person_name", 150, 1),
+		section.Whole("precedence.title_column", 160, 3),
+		{Title: i18n.T("precedence.printed"), Width: 170, Stretch: 4, WideOnly: true, Wraps: true},
+		{Title: i18n.T("precedence.sector"), Width: 170, IsFilter: true, Wraps: true},
 		section.Column("desk.honorific", 110, 0),
-		section.Filter("precedence.state", 100, 0),
+		section.Filter("precedence.state", 110, 0),
 	}}
 
 	for _, person := range d.people {
@@ -109,15 +110,28 @@ func (p *page) list() section.Listing {
 		l.Rows = append(l.Rows, table.Row{ID: string(person.ID), Cells: []table.Cell{
 			{Text: person.Name},
 			p.titleCell(room, person),
-			{Text: person.FullPosition(), Color: theme.SecondaryTextColor},
+			printedCell(person),
 			p.sectorCell(person),
 			p.honorificCell(person),
 			state,
 		}})
 	}
 
-	l.Notes = append(l.Notes, section.Note(i18n.T("precedence.help")))
+	l.Notes = append(l.Notes, section.Note(i18n.T("precedence.help")+" "+i18n.T("precedence.address_help")))
 	return l
+}
+
+// bareTitle matches the usual titles that say nothing without a unit.
+var bareTitle = regexp.MustCompile(
+	`(?i)^(phó )?(chủ tịch|bí thư|giám đốc|chánh văn phòng|trưởng (phòng|ban)|chuyên viên( chính)?|công chức|cán bộ|nhân viên|văn thư)$`)
+
+// printedCell shows the position as documents print it, and points out a missing unit.
+func printedCell(person roster.Person) table.Cell {
+	position := person.FullPosition()
+	if bareTitle.MatchString(position) {
+		return table.Cell{Text: i18n.T("precedence.no_unit", position), Color: theme.NoticeColor}
+	}
+	return table.Cell{Text: position, Color: theme.SecondaryTextColor}
 }
 
 // titleCell can be edited unless the person has several positions, which the staff list edits.

@@ -26,6 +26,8 @@ type Bar struct {
 	IsPerson bool
 	// Counts has one entry for each series. None is negative.
 	Counts []int
+	// Figures tells the counts in words, beside the bar.
+	Figures string
 }
 
 // Sizes at 100 % scale.
@@ -37,8 +39,8 @@ const (
 	minWidthForNamesBeside = 520
 )
 
-// maxNameShare is the part of the width that the names beside the bars may take.
-const maxNameShare = 0.45
+// These are the parts of the width that the names and the figures beside the bars may take.
+const maxNameShare, maxFiguresShare = 0.35, 0.35
 
 func (s Series) newBox() *canvas.Rectangle {
 	box := render.NewRect()
@@ -57,8 +59,8 @@ func NewLegendEntry(s Series) *fyne.Container {
 	return widget.Row(6, -1, box, widget.NewText(s.Label, widget.StyleSecondary))
 }
 
-// NewBars returns stacked horizontal bars over an axis that starts at 0. Each has its name, and its counts as text in the order
-// of the series. Create it again when the theme changes.
+// NewBars returns stacked horizontal bars over an axis that starts at 0. Each has its name and its figures.
+// Create it again when the theme changes.
 func NewBars(series []Series, bars ...Bar) *fyne.Container {
 	l := &barsLayout{}
 	chart := &fyne.Container{Layout: l}
@@ -125,15 +127,13 @@ func newBarRow(series []Series, b Bar) barRow {
 	}
 
 	r := barRow{name: widget.NewText(b.Name, style), counts: b.Counts}
-	var figures []string
 	for i, n := range b.Counts {
 		box := series[i].newBox()
 		box.Hidden = n == 0
 		r.segments = append(r.segments, box)
-		figures = append(figures, i18n.FormatNumber(n))
 	}
 
-	r.figures = widget.NewText(i18n.JoinWithDots(figures...), widget.StyleSecondary)
+	r.figures = widget.NewText(b.Figures, widget.StyleSecondary)
 	return r
 }
 
@@ -147,6 +147,7 @@ type barsLayout struct {
 type barsGeometry struct {
 	hasNamesAbove              bool
 	nameWidth, left, axisWidth float32
+	figuresWidth               float32
 }
 
 func (l *barsLayout) geometry(width float32) barsGeometry {
@@ -157,14 +158,15 @@ func (l *barsLayout) geometry(width float32) barsGeometry {
 		g = barsGeometry{hasNamesAbove: true, nameWidth: width}
 	}
 
-	g.axisWidth = max(width-g.left-l.figuresWidth-gap, 0)
+	g.figuresWidth = min(l.figuresWidth, maxFiguresShare*width)
+	g.axisWidth = max(width-g.left-g.figuresWidth-gap, 0)
 	return g
 }
 
 // heights returns how far below the top of a row the line with its bar begins, and the height of that line.
 func (g barsGeometry) heights(r barRow) (above, line float32) {
 	name := r.name.HeightFor(g.nameWidth)
-	line = max(theme.Scaled(barHeight), r.figures.HeightFor(r.figures.NaturalWidth()+1))
+	line = max(theme.Scaled(barHeight), r.figures.HeightFor(g.figuresWidth))
 	if g.hasNamesAbove {
 		return name, line
 	}
@@ -209,8 +211,7 @@ func (l *barsLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 			}
 		}
 
-		width := r.figures.NaturalWidth() + 1
-		place(r.figures, size.Width-width, width, r.figures.HeightFor(width))
+		place(r.figures, size.Width-g.figuresWidth, g.figuresWidth, r.figures.HeightFor(g.figuresWidth))
 		y += above + line + theme.Scaled(barGap)
 	}
 

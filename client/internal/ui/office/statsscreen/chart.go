@@ -3,6 +3,7 @@ package statsscreen
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -24,10 +25,13 @@ type measure struct {
 	series []chart.Series
 }
 
-func good(key string) chart.Series  { return chart.Series{Label: key, Color: theme.PositiveColor} }
-func bad(key string) chart.Series   { return chart.Series{Label: key, Color: theme.NegativeColor} }
-func plain(key string) chart.Series { return chart.Series{Label: key, Color: theme.AccentColor} }
-func grey(key string) chart.Series  { return chart.Series{Label: key, Color: theme.BorderColor} }
+func good(key string) chart.Series { return chart.Series{Label: key, Color: theme.AccentColor} }
+func grey(key string) chart.Series { return chart.Series{Label: key, Color: theme.BorderColor} }
+
+// bad differs from good in brightness too, for readers who cannot tell hues apart.
+func bad(key string) chart.Series {
+	return chart.Series{Label: key, Color: theme.NoticeColor, PaleFillColor: theme.CountBackground}
+}
 
 func pale(key string) chart.Series {
 	return chart.Series{Label: key, Color: theme.AbstainColor, PaleFillColor: theme.GreyBackground}
@@ -42,8 +46,8 @@ var (
 	tasksMeasure = &measure{"stats.chart_tasks",
 		[]chart.Series{good("stats.in_time"), pale("stats.not_due"), bad("stats.late"), grey("stats.undated")}}
 	documentsMeasure = &measure{"stats.chart_documents", []chart.Series{good("stats.in_time"), bad("stats.late_documents")}}
-	headcountMeasure = &measure{"stats.headcount", []chart.Series{plain("stats.headcount")}}
-	meetingsMeasure  = &measure{"stats.meeting_count", []chart.Series{plain("stats.meeting_count")}}
+	headcountMeasure = &measure{"stats.headcount", []chart.Series{good("stats.headcount")}}
+	meetingsMeasure  = &measure{"stats.meeting_count", []chart.Series{good("stats.meeting_count")}}
 )
 
 // counts holds the counts of a row for each series of a measure. A measure for which the row has no figures is missing.
@@ -75,11 +79,28 @@ func (m *measure) bars(t tab, rows []row, sorted []table.Row) (series []chart.Se
 			for _, at := range used {
 				bar.Counts = append(bar.Counts, all[at])
 			}
+			bar.Figures = m.figuresText(all)
 			bars = append(bars, bar)
 		}
 	}
 
 	return series, bars
+}
+
+// figuresText names each count that is not 0, as in "15 có mặt · 2 vắng có lý do". The title of the chart names a single series.
+func (m *measure) figuresText(all []int) string {
+	if len(m.series) == 1 {
+		return i18n.FormatNumber(all[0])
+	}
+
+	var parts []string
+	for i, n := range all {
+		if n > 0 {
+			parts = append(parts, i18n.FormatNumber(n)+" "+strings.ToLower(i18n.T(m.series[i].Label)))
+		}
+	}
+
+	return i18n.JoinWithDots(parts...)
 }
 
 // chart returns the chart of the chosen table, or nil if no measure has figures.

@@ -329,8 +329,8 @@ func TestTablesOfABusyYear(t *testing.T) {
 		for key, texts := range map[string][]string{
 			"stats.by_member":  {"184.300", "Trịnh Công Thước", "45/46"},
 			"stats.by_meeting": {"giải ngân vốn đầu tư công", "5/6"},
-			"stats.by_poll":    {"Dự thảo Kế hoạch cải cách hành chính năm 2027", "5/6", "8 · 1 · 1 · 2"},
-			"stats.by_unit":    {"Sở Nông nghiệp và Môi trường", "13 · 3 · 1"},
+			"stats.by_poll":    {"Dự thảo Kế hoạch cải cách hành chính năm 2027", "5/6", "8 đồng ý · 1 ý kiến khác · 1 không đồng ý · 2 không trả lời"},
+			"stats.by_unit":    {"Sở Nông nghiệp và Môi trường", "13 đúng hạn · 3 chưa đến hạn · 1 trễ hạn"},
 			"stats.by_month":   {"12/2026"},
 		} {
 			openTable := func() {
@@ -370,19 +370,19 @@ func TestChartFollowsTheTable(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		r.Intercept(protocol.GetStatistics, apptest.Reply(http.StatusOK, council()))
 		w := open(r, apptest.Mouse, apptest.Size(1366, 768))
-		const first, last = "68 · 0 · 2", "9 · 29 · 32"
+		const first, last = "68 có mặt · 2 vắng không ghi lý do", "9 có mặt · 29 vắng có lý do · 32 vắng không ghi lý do"
 		w.ExpectText(first, longName)
 		w.ExpectNoText(last)
 
 		w.Tap(i18n.T("stats.replies"))
-		w.ExpectText("13 · 27 · 30")
+		w.ExpectText("13 có mặt · 27 vắng có lý do · 30 vắng không ghi lý do")
 		w.ExpectNoText(first)
 
 		w.Tap(i18n.T("stats.all_bars", 60))
 		w.ExpectText(first, last)
 
 		pick(w, i18n.T("stats.chart_attendance"), i18n.T("stats.chart_replies"))
-		w.ExpectText("15 · 6", i18n.T("stats.unanswered"))
+		w.ExpectText("15 đã trả lời · 6 không trả lời", i18n.T("stats.unanswered"))
 		w.ExpectNoText(first)
 
 		w.CheckLayouts("statistics-council", func() { w.OpenPlace(shell.PlaceStatistics) })

@@ -210,7 +210,7 @@ func unitRows(f *protocol.Statistics) (rows []row) {
 }
 
 func monthRows(f *protocol.Statistics) (rows []row) {
-	for _, m := range slices.Backward(f.Months) {
+	for _, m := range f.Months {
 		year, month, _ := strings.Cut(m.Month, "-")
 		figures := attendanceCounts(m.MeetingFigures)
 		figures[meetingsMeasure] = []int{m.Meetings} // a month without meetings keeps its place
