@@ -75,3 +75,11 @@ func TestNoticeMentionsOnlyWhatTheRecordHas(t *testing.T) {
 	wantInDocument(t, documents["notice"], false, "Sau khi nghe", "thống nhất", "Lê Văn E.")
 	wantInDocument(t, documents["minutes"], true, "Không tán thành: đồng chí Lê Văn E., Ủy viên; đồng chí Lê Văn F.")
 }
+
+func TestInvitationGivesTemplatesTheTitleOfTheMeeting(t *testing.T) {
+	data := newCommune(t).data()
+	doc, _ := data.Invitation()
+	if got := doc.Fields()["toi du"]; len(got) != 1 || got[0].Runs[0].Text != data.Meeting.Title {
+		t.Errorf("the field is %+v", got)
+	}
+}

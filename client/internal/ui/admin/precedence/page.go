@@ -117,7 +117,7 @@ func (p *page) list() section.Listing {
 		}})
 	}
 
-	l.Notes = append(l.Notes, section.Note(i18n.T("precedence.help")+" "+i18n.T("precedence.address_help")))
+	l.Notes = append(l.Notes, section.Note(i18n.T("precedence.help")+" "+i18n.T("precedence.about_comrade")))
 	return l
 }
 

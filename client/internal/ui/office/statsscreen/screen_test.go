@@ -329,9 +329,12 @@ func TestTablesOfABusyYear(t *testing.T) {
 		for key, texts := range map[string][]string{
 			"stats.by_member":  {"184.300", "Trịnh Công Thước", "45/46"},
 			"stats.by_meeting": {"giải ngân vốn đầu tư công", "5/6"},
-			"stats.by_poll":    {"Dự thảo Kế hoạch cải cách hành chính năm 2027", "5/6", "8 đồng ý · 1 ý kiến khác · 1 không đồng ý · 2 không trả lời"},
-			"stats.by_unit":    {"Sở Nông nghiệp và Môi trường", "13 đúng hạn · 3 chưa đến hạn · 1 trễ hạn"},
-			"stats.by_month":   {"12/2026"},
+			"stats.by_poll": {
+				"Dự thảo Kế hoạch cải cách hành chính năm 2027", "5/6",
+				"8 đồng ý · 1 ý kiến khác · 1 không đồng ý · 2 không trả lời",
+			},
+			"stats.by_unit":  {"Sở Nông nghiệp và Môi trường", "13 đúng hạn · 3 chưa đến hạn · 1 trễ hạn"},
+			"stats.by_month": {"12/2026"},
 		} {
 			openTable := func() {
 				w.OpenPlace(shell.PlaceStatistics)
