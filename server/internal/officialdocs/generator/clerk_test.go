@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 )
@@ -28,11 +29,12 @@ func TestInvitationNamesOnlyOfficialGroupsThatAreWhollyInvited(t *testing.T) {
 
 	delete(data.Office.People, "left")
 	var got []string
-	for _, entry := range data.inviteeEntries() {
-		got = append(got, entry.id)
+	for _, block := range data.inviteeBlocks() {
+		got = append(got, block.(decree30.BlockGroup).ID)
 	}
 
-	if want := []string{"person m2", "group Tổ đủ", "person m5", "person m6", "person m7", "person guest"}; !slices.Equal(got, want) {
+	want := []string{"person m2", "group Tổ đủ", "person m5", "person m6", "person m7", "item guests", "person guest"}
+	if !slices.Equal(got, want) {
 		t.Errorf("invitees = %q, want %q", got, want)
 	}
 }
@@ -72,4 +74,12 @@ func TestNoticeMentionsOnlyWhatTheRecordHas(t *testing.T) {
 	wantInDocument(t, documents["notice"], true, "Các thành viên không thông qua nội dung “Thông qua đề án”, với 3/7 thành viên tán thành")
 	wantInDocument(t, documents["notice"], false, "Sau khi nghe", "thống nhất", "Lê Văn E.")
 	wantInDocument(t, documents["minutes"], true, "Không tán thành: đồng chí Lê Văn E., Ủy viên; đồng chí Lê Văn F.")
+}
+
+func TestInvitationGivesTemplatesTheTitleOfTheMeeting(t *testing.T) {
+	data := newCommune(t).data()
+	doc, _ := data.Invitation()
+	if got := doc.Fields()["toi du"]; len(got) != 1 || got[0].Runs[0].Text != data.Meeting.Title {
+		t.Errorf("the field is %+v", got)
+	}
 }
