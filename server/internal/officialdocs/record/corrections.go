@@ -55,15 +55,7 @@ func (b *meetingRecordBuilder) trackLateEntry(e meeting.Event) {
 				h.listIfMissing(p)
 			}
 		case meeting.ParticipantSet:
-			p := body.Participant
-			_, isListed := h.people[p.Person]
-			if p.HasNoAccount && isListed {
-				h.people[p.Person] = p
-			}
-			if _, wasKnown := h.atEnd.Person(p.Person); isClosed && !wasKnown && p.Member { // the meeting has no standing body
-				h.people[p.Person] = p
-				h.memberships[p.Person] = attendance.Span{}
-			}
+			h.correctParticipant(body.Participant, isClosed)
 		case meeting.MembershipCorrected:
 			h.correctMembership(i+1, body)
 		case meeting.ParticipantRemoved:
@@ -84,6 +76,18 @@ func (b *meetingRecordBuilder) trackLateEntry(e meeting.Event) {
 				h.atEnd.Place = body.Place
 			}
 		}
+	}
+}
+
+// correctParticipant applies the corrected details of a guest without an account, and lists a member who was added after the
+// meeting closed.
+func (h *sittingHistory) correctParticipant(p meeting.Participant, isClosed bool) {
+	if _, isListed := h.people[p.Person]; p.HasNoAccount && isListed {
+		h.people[p.Person] = p
+	}
+	if _, wasKnown := h.atEnd.Person(p.Person); isClosed && !wasKnown && p.Member { // the meeting has no standing body
+		h.people[p.Person] = p
+		h.memberships[p.Person] = attendance.Span{}
 	}
 }
 
