@@ -60,15 +60,16 @@ func TestAllListsEveryFileWithTheNamedOnesFirst(t *testing.T) {
 }
 
 func TestParse(t *testing.T) {
-	got := parse("a.md", "# Title\r\n\r\n## Hai, ba\nOne **bold\nword** `a*b`.\n\n![x](x.png)\n\n"+
-		"1. [Here](#x)\n\n   | A | B |\n   |---|---|\n   | [b](b.md#y) | [c](../admin/c.md#z) |\n\n2. Next\n- Point\n")
+	got := parse("dai-bieu.md", "# Title\r\n\r\n## Hai, ba\nOne **bold\nword** `a*b`.\n\n![x](x.png)\n\n"+
+		"1. [Here](#x)\n\n   | A | B |\n   |---|---|\n   | [b](chu-tri.md#y) | [c](../admin/c.md#z) |\n\n2. Next\n"+
+		"- [Point](not-included.md)\n")
 
-	want := Guide{File: "a.md", Title: "Title", Blocks: []Block{
+	want := Guide{File: "dai-bieu.md", Title: "Title", Blocks: []Block{
 		{HeadingAnchor: "hai-ba", Text: []Span{{Text: "Hai, ba"}}},
 		{Text: []Span{{Text: "One "}, {Text: "bold word", Bold: true}, {Text: " "}, {Text: "a*b", Code: true}, {Text: "."}}},
 		{Picture: "x.png", Text: []Span{{Text: "x"}}},
-		{ListMarker: "1.", Text: []Span{{Text: "Here", Link: Link{"a.md", "x"}}}},
-		{Cells: []Cell{{"A", []Span{{Text: "b", Link: Link{"b.md", "y"}}}}, {"B", []Span{{Text: "c (docs/admin/c.md)"}}}}},
+		{ListMarker: "1.", Text: []Span{{Text: "Here", Link: Link{"dai-bieu.md", "x"}}}},
+		{Cells: []Cell{{"A", []Span{{Text: "b", Link: Link{"chu-tri.md", "y"}}}}, {"B", []Span{{Text: "c (docs/admin/c.md)"}}}}},
 		{ListMarker: "2.", Text: []Span{{Text: "Next"}}},
 		{ListMarker: "•", Text: []Span{{Text: "Point"}}},
 	}}
