@@ -11,7 +11,7 @@ import (
 
 func TestUnitWithoutAnActiveAdministratorIsUnreachable(t *testing.T) {
 	room := roster.State{
-		People: map[roster.PersonID]roster.Person{"an": {Name: "An"}, "binh": {Name: "Bình"}},
+		People: map[roster.PersonID]roster.Person{"an": {ID: "an", Name: "An"}, "binh": {ID: "binh", Name: "Bình"}},
 		Locked: map[roster.PersonID]bool{"binh": true},
 		Org: org.Apply(org.State{}, org.Change{Units: []org.Unit{
 			{ID: "dept", Name: "Sở", Admins: []roster.PersonID{"an"}},
