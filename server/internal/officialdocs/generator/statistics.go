@@ -297,9 +297,9 @@ func (s Statistics) attendanceText(body protocol.BodyFigures) string {
 		out += sentence(" (không kể %s lượt chưa điểm danh)", body.Unrecorded)
 	}
 
-	switch absent := body.Expected - body.Attended; {
-	case absent == 0:
-	case absent == body.Excused:
+	switch absent := body.Expected - body.Attended; absent {
+	case 0:
+	case body.Excused:
 		out += sentence("; vắng %s lượt có lý do", absent)
 	default:
 		out += sentence("; vắng %s lượt", absent) + includingCount(body.Excused, "lượt có lý do")
