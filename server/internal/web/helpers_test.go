@@ -36,7 +36,8 @@ func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *testDev
 	t.Cleanup(tr.CloseIdleConnections)
 	learnRoutes(r)
 
-	d := &testDevice{t: t, room: r, http: &http.Client{Transport: validatingTransport{tr, t}, Timeout: 20 * time.Second}}
+	// The timeout only ends a request that hangs. Converting a document under the race detector on a busy machine takes over 20 s.
+	d := &testDevice{t: t, room: r, http: &http.Client{Transport: validatingTransport{tr, t}, Timeout: 2 * time.Minute}}
 	if person == "" {
 		return d
 	}
