@@ -136,7 +136,7 @@ func (y *year) tryAs(who meeting.PersonID, what string, err error) bool {
 	return err == nil
 }
 
-// passTerm notes that a new person holds somebody's open membership from today. ok is false if there is none.
+// passTerm records that an open membership is transferred to a new person from today. ok is false if there is none.
 func (y *year) passTerm(from, to meeting.PersonID) (next org.Membership, ok bool) {
 	at := slices.IndexFunc(y.terms, func(m org.Membership) bool { return m.Person == from && m.Until == "" })
 	if at < 0 {
@@ -340,7 +340,7 @@ func (y *year) startPoll() {
 	}
 }
 
-// answerPoll lets somebody answer, and closes the poll when nobody who is still a member is missing.
+// answerPoll submits one answer, and closes the poll when all current members have answered.
 func (y *year) answerPoll() {
 	y.polls = slices.DeleteFunc(y.polls, func(id string) bool {
 		s := y.meeting(id)

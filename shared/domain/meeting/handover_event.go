@@ -31,7 +31,7 @@ func (s State) hasHandedOver(who PersonID, item ItemID) (has bool) {
 	return has
 }
 
-// JoinedByHandover reports whether a person sees an item only to finish somebody's work, and so is not among those who considered it.
+// JoinedByHandover reports whether a person sees an item only as a successor, and so did not take part in its discussion.
 func (s State) JoinedByHandover(who PersonID, item ItemID) bool {
 	return slices.ContainsFunc(s.Handovers, func(h HandedOver) bool { return h.To == who && h.Item == item && h.JoinsAudience })
 }

@@ -26,7 +26,7 @@ type LapsedRights struct {
 }
 
 // ApplyTerms corrects who counts as a member in the sittings that have been held, after terms were entered late. A secretary may send
-// it until the minutes are approved. It leaves alone whoever an announced vote has counted.
+// it until the minutes are approved. It does not change people who were counted in an announced vote.
 type ApplyTerms struct{}
 
 // MembershipCorrected records in the meeting stream that a person was, or was not, a member in some sittings. It also sets the
@@ -318,7 +318,7 @@ func (d *decision) applyTerms(ApplyTerms) error {
 		}
 
 		switch problem.Kind {
-		case NotMember: // the roles stay, because they say what the person did
+		case NotMember: // the roles are kept, because they record what the person did
 			p.Member = false
 			p.Chairman = false
 			p.WholeMeetingGuest = len(p.Roles) == 0
@@ -356,7 +356,7 @@ func DepartedSigner(v official.Version, body org.BodyID, room roster.State, toda
 		return official.Signer{}, false
 	case room.StandingOn(v.Signers.Secretary.Person, day).HasLeft:
 		return v.Signers.Secretary, true
-	case v.Issuing.Signer == "": // whoever presided signs as the chair, and not in an office of the body
+	case v.Issuing.Signer == "": // the person who presided signs as the chair, not under a title of the body
 		return v.Signers.Chair, room.StandingOn(v.Signers.Chair.Person, day).HasLeft
 	}
 
@@ -390,7 +390,7 @@ func (o officialDecision) checkDigitalSigners(signatures []official.Signature) e
 }
 
 // StepOnDay returns a person's step with a version, given who is in office today. Only a secretary has something to do if a signer has
-// left, and whoever has left has nothing to do.
+// left. A person who has left has no step.
 func StepOnDay(step official.Step, isSecretary, hasLeft, hasDepartedSigner bool) official.Step {
 	switch {
 	case hasLeft && step.NeedsAction():

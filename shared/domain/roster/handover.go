@@ -23,7 +23,7 @@ type HoldingKind string
 const (
 	HoldsRole       HoldingKind = "role"       // a role in the room
 	HoldsUnitAdmin  HoldingKind = "unit_admin" // the administration of a unit
-	HoldsPosition   HoldingKind = "position"   // a person's position, or somebody's position in the unit
+	HoldsPosition   HoldingKind = "position"   // a position of the person, or any position in the unit
 	HoldsMembership HoldingKind = "membership"
 	HoldsSigning    HoldingKind = "signing"   // the signature in a body's defaults; for a unit, their issue
 	HoldsReceiving  HoldingKind = "receiving" // a place among the recipients in a body's defaults

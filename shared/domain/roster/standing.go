@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/domain/org"
 )
 
-// Standing is what a person is on one day (SPEC [U16]). Every rule about who may act, count or be given work asks it.
+// Standing is a person's employment and account status on one day (SPEC [U16]). It decides who may act, count or be given work.
 type Standing struct {
 	// HasLeft is true if the account was removed or has expired, or if all the person's terms have ended. LastDay is then their last
 	// day, if that is known.
@@ -24,7 +24,7 @@ type Standing struct {
 	structure  org.State
 }
 
-// StandingOn returns what a person is on a day. Nothing ends before the empty day, which suits a clock that may be wrong. A person
+// StandingOn returns a person's status on a day. Nothing ends before the empty day, which suits a clock that may be wrong. A person
 // who never had an account has not left.
 func (s State) StandingOn(id PersonID, day org.Date) Standing {
 	out := Standing{IsLocked: s.Locked[id], person: s.People[id], day: day, structure: s.Org}

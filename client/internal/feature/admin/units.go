@@ -100,7 +100,7 @@ func (svc *RoomService) ChangeOrg(c org.Change, done func(error)) {
 	svc.sendOrgRequest(protocol.ChangeOrg.With(c).Call, done)
 }
 
-// HandOver passes on what a person or a unit holds, and stores what is left in remaining.
+// HandOver transfers the holdings of a person or a unit to a successor, and stores those not transferred in remaining.
 func (svc *RoomService) HandOver(c roster.HandOver, remaining *protocol.Holdings, done func(error)) {
 	svc.device.Send(protocol.HandOver.With(c).Call, remaining, func(err error) { done(explainOrgError(err)) })
 }

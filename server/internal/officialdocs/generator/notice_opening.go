@@ -114,7 +114,7 @@ func (s MeetingData) guestsText(sitting record.Sitting) string {
 }
 
 // guestsInNotice returns, by rank, who attended other than as a member, chair or secretary. It omits a guest who came only for
-// restricted items, whose unit would tell what these were about.
+// restricted items, because the guest's unit could reveal their subject.
 func (s MeetingData) guestsInNotice(sitting record.Sitting) (out []record.Person) {
 	for _, a := range sitting.Attendees {
 		presided := slices.ContainsFunc(sitting.Chairs, func(p record.Person) bool { return p.Person == a.Person })

@@ -445,7 +445,7 @@ func (s Statistics) remainingTasksText() string {
 	return "Các đơn vị, cá nhân " + joinWithAnd(parts) + "."
 }
 
-// plannedMeetingsText gives no titles, which might tell what a restricted item is about.
+// plannedMeetingsText omits the titles, because they could reveal the subject of a restricted item.
 func (s Statistics) plannedMeetingsText() string {
 	const maxDaysNamed = 3
 	var days []string
