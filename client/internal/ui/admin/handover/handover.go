@@ -100,6 +100,8 @@ func openForm(env shell.Env, host *pane.Host, from roster.Holder, all protocol.H
 	}
 	if from.Person != "" {
 		objects = append(objects, widget.NewWrappingRow(0, p.keeps.Buttons[0]))
+	} else {
+		objects = append(objects, section.Note(i18n.T("handover.titles_stay")))
 	}
 
 	p.form.Open(i18n.T("handover.title"), i18n.T("handover.title"), append(objects, p.buildHoldings()...)...)
@@ -266,6 +268,29 @@ func (p *page) save() error {
 		return &session.Error{Code: "needs_successor"}
 	}
 
+	p.host.Confirm(p.confirmation(c), func() { p.send(c) })
+	return nil
+}
+
+func (p *page) confirmation(c roster.HandOver) widget.Confirmation {
+	room := p.view.Room
+	from := cmp.Or(room.NameOf(c.From), i18n.T("desk.not_in_roster"))
+
+	var sentences []string
+	if c.To != (roster.Holder{}) {
+		sentences = append(sentences, i18n.T("handover.confirm_passes", room.NameOf(c.To), len(c.Holdings), from, datefmt.Day(c.FirstDay)))
+	}
+	switch {
+	case c.Leaves && c.From.Unit != "":
+		sentences = append(sentences, i18n.T("handover.confirm_dissolves", from))
+	case c.Leaves:
+		sentences = append(sentences, i18n.T("handover.confirm_leaves", from, datefmt.Day(c.FirstDay.AddDays(-1))))
+	}
+
+	return widget.Confirmation{Title: i18n.T("handover.confirm"), HelpText: i18n.Join(" ", sentences...), YesLabel: i18n.T("handover.yes")}
+}
+
+func (p *page) send(c roster.HandOver) {
 	var remaining protocol.Holdings
 	p.env.RoomAdmin.HandOver(c, &remaining, p.form.BeginRequest(func() {
 		if len(remaining.Refused) > 0 {
@@ -275,6 +300,4 @@ func (p *page) save() error {
 			p.env.Shell.ShowSuccess(i18n.T("handover.done"))
 		}
 	}))
-
-	return nil
 }

@@ -45,6 +45,11 @@ func TestRestrictedItemPassesOnlyIfChosen(t *testing.T) { // [U18]
 		w.Choose(i18n.T("handover.successor"), "Phạm Văn Bình")
 		w.Tap(i18n.T("handover.person_leaves"))
 		w.Tap(i18n.T("handover.title"))
+		if r.Roster().People[apptest.ViceChair].Until != "" {
+			r.T.Error("she has left before it was confirmed")
+		}
+
+		w.Tap(i18n.T("handover.yes"))
 		w.ExpectText(i18n.T("handover.own_work"))
 		if r.State().MaySeeItem(apptest.Member, apptest.RestrictedItem) {
 			r.T.Error("the restricted item has passed")
@@ -53,6 +58,7 @@ func TestRestrictedItemPassesOnlyIfChosen(t *testing.T) { // [U18]
 		w.Choose(i18n.T("handover.successor"), "Lê Thu Hà")
 		w.Tap(i18n.T("handover.item", "3", apptest.MeetingTitle))
 		w.Tap(i18n.T("handover.title"))
+		w.Tap(i18n.T("handover.yes"))
 		if s := r.State(); !s.MaySeeItem(apptest.Reporter, apptest.RestrictedItem) || s.MaySeeMeeting(apptest.ViceChair) {
 			r.T.Errorf("the audience is %v", s.Items[apptest.RestrictedItem].Audience)
 		}
