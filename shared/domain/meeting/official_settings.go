@@ -191,10 +191,17 @@ func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date)
 		}
 	}
 
+	usual, _ := room.Org.DefaultIssuing(body, org.DocumentKind(ref.Type))
 	if out.Issuer == "" && (body != "" || ref.Type != official.Resolution) {
-		out, _ = room.Org.DefaultIssuing(body, org.DocumentKind(ref.Type))
+		out = usual
 	}
-	if room.StandingOn(out.Signer, day).HasLostCapacity(body, out.Capacity) {
+
+	hasLostCapacity := func() bool { return room.StandingOn(out.Signer, day).HasLostCapacity(body, out.Capacity) }
+	if hasLostCapacity() && usual.Issuer == out.Issuer {
+		out.Signer = usual.Signer
+		out.Capacity = usual.Capacity
+	}
+	if hasLostCapacity() {
 		out.Signer = ""
 		out.Capacity = nil
 	}
