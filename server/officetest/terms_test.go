@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -87,6 +88,63 @@ func TestMemberOutsideHisTermIsAGuest(t *testing.T) { // [U16]
 			_, guests, _ := strings.Cut(text, "Đại biểu mời")
 			if !strings.Contains(text, "4/4") || !strings.Contains(guests, "Phạm Văn Dũng") {
 				t.Errorf("he is not a guest of four members:\n%s", text)
+			}
+		})
+	}
+}
+
+func TestLateTermsCorrectEverySitting(t *testing.T) { // [U16]
+	sit := func(c *commune, sitting int) {
+		c.do("m", secretary, meeting.RecordSitting{Closes: sitting == 2, SittingRecorded: meeting.SittingRecorded{
+			Sitting: sitting,
+			Started: c.Now().Add(-time.Hour),
+			Ended:   c.Now().Add(-time.Minute),
+			Chairs:  []meeting.PersonID{chair},
+		}})
+	}
+	setLastDay := func(c *commune, last org.Date) {
+		b := c.roster().Org.Bodies[official.CommitteeBody]
+		b.Members = slices.Clone(b.Members)
+		b.Members[slices.IndexFunc(b.Members, func(m org.Membership) bool { return m.Person == police })].Until = last
+		c.change(roster.ChangeOrg{Change: org.Change{Bodies: []org.Body{b}}})
+	}
+	const before, first, second = "2027-01-04", "2027-01-05", "2027-01-06"
+
+	for name, x := range map[string]struct {
+		// lastDays has the member's last day as it is entered before, between and after the sittings.
+		lastDays [3]org.Date
+		want     [2]int
+	}{
+		"the end is entered between the sittings": {[3]org.Date{"", before, before}, [2]int{4, 4}},
+		"the end is entered afterwards":           {[3]org.Date{"", "", first}, [2]int{5, 4}},
+		"the end was a mistake":                   {[3]org.Date{before, before, ""}, [2]int{5, 5}},
+		"the mistake is found in between":         {[3]org.Date{before, second, second}, [2]int{5, 5}},
+		"the end was a day early":                 {[3]org.Date{before, before, first}, [2]int{5, 4}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newCommune(t)
+			c.call("m", 1)
+			for i, last := range x.lastDays {
+				setLastDay(c, last)
+				if i < 2 {
+					c.wait(1)
+					sit(c, i+1)
+				}
+			}
+
+			reviewed := func() bool {
+				return slices.ContainsFunc(c.meeting("m").Review(c.paper("m", official.Minutes).Ref, c.roster()), func(p meeting.Problem) bool {
+					return p.Kind == meeting.NotMember || p.Kind == meeting.MemberNotListed
+				})
+			}
+			if !reviewed() {
+				t.Error("the review does not list him")
+			}
+
+			c.do("m", secretary, meeting.ApplyTerms{})
+			sittings := c.data("m").Meeting.Sittings
+			if got := [2]int{sittings[0].MemberCount, sittings[1].MemberCount}; got != x.want || reviewed() {
+				t.Errorf("the sittings have %v members, want %v; still listed: %t", got, x.want, reviewed())
 			}
 		})
 	}
@@ -202,6 +260,21 @@ func TestSecretaryIsAskedForANewSigner(t *testing.T) { // [U16]
 	c.must(notice.approve(chair))
 	c.must(notice.number(""))
 	c.must(notice.issue())
+}
+
+func TestChosenSignerWhoLeavesIsFollowedByTheUsualOne(t *testing.T) { // [U16]
+	c := newCommune(t)
+	c.call("m", 0)
+	c.hold("m", chair)
+	notice := c.paper("m", official.Notice)
+	notice.chooseSigner(deputy, "Phó Chủ tịch")
+	c.endTerms(deputy, c.today())
+	c.wait(1)
+
+	c.must(notice.submit())
+	if got := notice.latest().Issuing.Signer; got != headOfOffice {
+		t.Errorf("the signer is %q", got)
+	}
 }
 
 func TestPaperSignedInTimeIsIssuedWithThatDate(t *testing.T) { // [U16]

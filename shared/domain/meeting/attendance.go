@@ -317,5 +317,16 @@ func (s State) archiveAttendance() State {
 	if !s.isSittingInProgress() {
 		return s // they checked in for a sitting that was never opened
 	}
-	return s.withLastSitting(func(x *Sitting) { x.Attendance = sheet })
+
+	var members []PersonID
+	for who, p := range s.People {
+		if p.Member {
+			members = append(members, who)
+		}
+	}
+
+	return s.withLastSitting(func(x *Sitting) {
+		x.Attendance = sheet
+		x.Members = sortedPeople(members)
+	})
 }

@@ -266,16 +266,6 @@ func (d *decision) handOverPart(c HandOver) error {
 	return nil
 }
 
-// asGuest returns the participant as a guest of the whole meeting.
-func (p Participant) asGuest() Participant {
-	p.Roles = nil
-	p.Member = false
-	p.Chairman = false
-	p.StandInFor = ""
-	p.WholeMeetingGuest = true
-	return p
-}
-
 func (i AgendaItem) withAudience(audience []PersonID, details ItemDetails) AudienceSet {
 	return AudienceSet{
 		ID:         i.ID,

@@ -220,6 +220,7 @@ func (s State) applyReopening(b MeetingReopened, e Event) State {
 		s = s.withLastSitting(func(x *Sitting) {
 			x.Ended = time.Time{}
 			x.Attendance = nil
+			x.Members = nil
 		})
 	}
 

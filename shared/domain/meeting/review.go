@@ -44,6 +44,7 @@ const (
 	RollDiffers        ProblemKind = "roll_differs"         // that vote was counted with other people present than are recorded
 	NotMemberInVote    ProblemKind = "not_member_in_vote"   // like NotMember, and an announced vote has counted Person
 	MemberNotListed    ProblemKind = "member_not_listed"    // Person was a member on the day of Sitting; see ApplyTerms
+	MemberNotInVote    ProblemKind = "member_not_in_vote"   // like MemberNotListed, and a vote was announced without Person
 	NotIssued          ProblemKind = "not_issued"           // Document is one of UnissuedDocuments
 )
 

@@ -27,6 +27,8 @@ type Sitting struct {
 	Rule   poll.Rule         `json:"rule,omitzero"`
 	// Attendance is the sitting's attendance register. It is set when the sitting ends.
 	Attendance attendance.Register `json:"attendance,omitempty"`
+	// Members lists the participants who were members when the sitting ended, sorted by ID.
+	Members []PersonID `json:"members,omitempty"`
 }
 
 // Commands that open and end sittings. The presiding chair, or a secretary acting for the chair, may send them.

@@ -183,4 +183,4 @@ func (s State) Exists() bool { return s.Phase != "" }
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 33
+const ReducerVersion = 34

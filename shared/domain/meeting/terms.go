@@ -29,11 +29,11 @@ type LapsedRights struct {
 // it until the minutes are approved. It does not change people who were counted in an announced vote.
 type ApplyTerms struct{}
 
-// MembershipCorrected records in the meeting stream that a person was, or was not, a member in some sittings. It also sets the
-// participant.
+// MembershipCorrected records in the meeting stream that a person was, or was not, a member in a sitting. For the latest
+// sitting, it also sets the participant.
 type MembershipCorrected struct {
 	Participant Participant `json:"participant"`
-	Sittings    []int       `json:"sittings"` // 1-based
+	Sitting     int         `json:"sitting"` // 1-based
 }
 
 // Kind implements Command or Body.
@@ -46,7 +46,32 @@ var (
 )
 
 func (s State) applyMembershipCorrected(b MembershipCorrected, _ Event) State {
-	return s.withParticipant(b.Participant)
+	p := b.Participant
+	if b.Sitting < 1 || b.Sitting >= len(s.Sittings) {
+		return s.withParticipant(p)
+	}
+
+	members := without(s.Sittings[b.Sitting-1].Members, p.Person)
+	if p.Member {
+		members = sortedPeople(append(slices.Clip(members), p.Person))
+	}
+	s.Sittings = slices.Clone(s.Sittings)
+	s.Sittings[b.Sitting-1].Members = members
+
+	if _, takesPart := s.People[p.Person]; !takesPart {
+		return s.withParticipant(p.asGuest())
+	}
+	return s
+}
+
+// asGuest returns the participant as a guest of the whole meeting.
+func (p Participant) asGuest() Participant {
+	p.Roles = nil
+	p.Member = false
+	p.Chairman = false
+	p.StandInFor = ""
+	p.WholeMeetingGuest = true
+	return p
 }
 
 // today returns the day on which the actor acts. It is empty while the clock is in doubt, so that no term ends by it.
@@ -271,31 +296,62 @@ func (d *decision) followUnitAttendees(day org.Date) {
 	}
 }
 
-// reviewTerms lists who counts as a member in the latest sitting without being one on its day, and the new members who are missing.
-func (s State) reviewTerms(room roster.State) (out []Problem) {
-	last := len(s.Sittings)
-	day := org.DateOf(s.Sittings[last-1].Started)
-
-	for _, who := range slices.Sorted(maps.Keys(s.People)) {
-		// An account may be removed on the day of its last sitting, which it has still attended as a member.
-		isRemoved := room.RemovedPersonIDs[who]
-		if !s.People[who].Member || isRemoved || !s.IsOutOfTerm(who, room, day) {
-			continue
-		}
-
-		kind := NotMember
-		if s.hasVote(func(v Voting) bool {
-			return v.State == Announced && slices.Contains(v.Roll.Members, who) && s.IsOutOfTerm(who, room, org.DateOf(v.Opened))
-		}) {
-			kind = NotMemberInVote
-		}
-		out = append(out, Problem{Kind: kind, Sitting: last, Person: who})
+// asInSitting returns the state with the members that a sitting with a 1-based number has counted. Those whom only a later one
+// counts have a lapsed membership.
+func (s State) asInSitting(sitting int) State {
+	if sitting == len(s.Sittings) {
+		return s
 	}
 
-	if !s.hasVote(func(v Voting) bool { return v.State == Announced && s.SittingOfVote(v) == last }) {
-		for _, m := range s.newMembers(room, day) {
-			out = append(out, Problem{Kind: MemberNotListed, Sitting: last, Person: m.Person})
+	s.People = maps.Clone(s.People)
+	for who, p := range s.People {
+		p.Lapsed.Member = p.Lapsed.Member || p.Member
+		p.Member = slices.Contains(s.Sittings[sitting-1].Members, who)
+		s.People[who] = p
+	}
+
+	return s
+}
+
+// reviewTerms lists who counts as a member in a sitting without being one on its day, and the members who are missing.
+func (s State) reviewTerms(room roster.State) (out []Problem) {
+	for sitting := 1; sitting <= len(s.Sittings); sitting++ {
+		out = append(out, s.asInSitting(sitting).reviewTermsOfSitting(sitting, room)...)
+	}
+	return out
+}
+
+func (s State) reviewTermsOfSitting(sitting int, room roster.State) (out []Problem) {
+	day := org.DateOf(s.Sittings[sitting-1].Started)
+	isAnnounced := func(v Voting) bool { return v.State == Announced && s.SittingOfVote(v) == sitting }
+	var missing []PersonID
+
+	for _, who := range slices.Sorted(maps.Keys(s.People)) {
+		p := s.People[who]
+		_, isMember := room.StandingOn(who, day).Membership(s.Body)
+
+		switch {
+		case !p.Member && p.Lapsed.Member && isMember: // the last day was wrong, and has been corrected
+			missing = append(missing, who)
+		case !p.Member || !s.IsOutOfTerm(who, room, day):
+		case room.RemovedPersonIDs[who]: // an account may be removed on the day of a sitting that it has attended as a member
+		case s.hasVote(func(v Voting) bool { return isAnnounced(v) && slices.Contains(v.Roll.Members, who) }):
+			out = append(out, Problem{Kind: NotMemberInVote, Sitting: sitting, Person: who})
+		default:
+			out = append(out, Problem{Kind: NotMember, Sitting: sitting, Person: who})
 		}
+	}
+
+	for _, m := range s.newMembers(room, day) {
+		missing = append(missing, m.Person)
+	}
+
+	kind := MemberNotListed
+	if s.hasVote(isAnnounced) {
+		kind = MemberNotInVote
+	}
+	for _, who := range missing {
+		out = append(out, Problem{Kind: kind, Sitting: sitting, Person: who})
 	}
 
 	return out
@@ -309,33 +365,26 @@ func (d *decision) applyTerms(ApplyTerms) error {
 	}
 
 	for _, problem := range s.reviewTerms(room) {
-		standingIn := func(sitting int) roster.Standing {
-			return room.StandingOn(problem.Person, org.DateOf(s.Sittings[sitting-1].Started))
-		}
+		day := org.DateOf(s.Sittings[problem.Sitting-1].Started)
 		p, takesPart := s.People[problem.Person]
 		if !takesPart {
-			p, _ = d.actor.participantOn(problem.Person, d.dayOfTerms())
+			p, _ = d.actor.participantOn(problem.Person, day)
 		}
 
 		switch problem.Kind {
 		case NotMember: // the roles are kept, because they record what the person did
+			p.Lapsed = LapsedRights{IsSet: true, Member: true, Chairman: p.Chairman}
 			p.Member = false
 			p.Chairman = false
 			p.WholeMeetingGuest = len(p.Roles) == 0
 		case MemberNotListed:
-			m, _ := standingIn(problem.Sitting).Membership(s.Body)
+			m, _ := room.StandingOn(problem.Person, day).Membership(s.Body)
 			p = p.withoutLapse().WithMembership(m)
 		default:
 			continue
 		}
 
-		corrected := MembershipCorrected{Participant: p}
-		for sitting := 1; sitting <= len(s.Sittings); sitting++ {
-			if standingIn(sitting).IsOutOfTerm(s.Body) != p.Member {
-				corrected.Sittings = append(corrected.Sittings, sitting)
-			}
-		}
-		d.emit("", corrected)
+		d.emit("", MembershipCorrected{Participant: p, Sitting: problem.Sitting})
 	}
 
 	return nil

@@ -2,7 +2,6 @@ package record
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	"phonghop/shared/domain/attendance"
@@ -68,7 +67,7 @@ func (h *sittingHistory) setParticipant(p Person, at time.Time) {
 
 // correctMembership makes a person a member for the whole sitting, or for none of it, if the event names its 1-based number.
 func (h *sittingHistory) correctMembership(number int, e meeting.MembershipCorrected) {
-	if !slices.Contains(e.Sittings, number) {
+	if e.Sitting != number {
 		return
 	}
 

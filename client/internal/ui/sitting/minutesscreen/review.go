@@ -225,7 +225,7 @@ func (v *reviewPage) remedies(group []minutes.Problem) (out []fyne.CanvasObject)
 		}
 	case meeting.NotMember, meeting.MemberNotListed:
 		add("record_review.apply_terms", func() { v.Shell.ShowErrorToast(v.Device.Submit(meetingID, meeting.ApplyTerms{})) })
-	case meeting.NotMemberInVote:
+	case meeting.NotMemberInVote, meeting.MemberNotInVote:
 		show("record_review.show", "")
 	case meeting.NoAmendedText:
 		add("amended.title", func() {
