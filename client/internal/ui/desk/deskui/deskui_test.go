@@ -1,6 +1,7 @@
 package deskui
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 	"testing"
@@ -58,5 +59,16 @@ func TestSelectAllNeverDeselects(t *testing.T) {
 		if len(p.SelectedIDs()) != 2 {
 			t.Errorf("selected %q", p.SelectedIDs())
 		}
+	}
+}
+
+func TestGeneratedPINIsNotOneThatTheServerRefuses(t *testing.T) {
+	var random bytes.Buffer
+	for _, n := range []int{345678, 876543, 147258, 739184} {
+		random.Write([]byte{byte(n >> 16), byte(n >> 8), byte(n)}) //nolint:gosec // the three bytes that rand.Int reads
+	}
+
+	if got := generatePIN(&random); got != "739184" {
+		t.Errorf("got %q", got)
 	}
 }

@@ -2,6 +2,7 @@ package deskui
 
 import (
 	"crypto/rand"
+	"io"
 	"math/big"
 	"slices"
 	"strconv"
@@ -47,23 +48,22 @@ func FormatPIN(pin string) string {
 	return out
 }
 
-// GeneratePIN returns a random PIN of MinPINLength digits, at least four of them distinct, that is not a date. It
-// returns "" if no randomness is available.
-func GeneratePIN() string {
-	for range 100 {
-		n, err := rand.Int(rand.Reader, big.NewInt(1_000_000))
+// GeneratePIN returns a random PIN of six digits that the server accepts. It returns "" if no randomness is available.
+func GeneratePIN() string { return generatePIN(rand.Reader) }
+
+func generatePIN(random io.Reader) string {
+	for {
+		n, err := rand.Int(random, big.NewInt(1_000_000))
 		if err != nil {
 			return ""
 		}
+
 		digits := strconv.Itoa(1_000_000 + int(n.Int64()))[1:]
-		sorted := []byte(digits)
-		slices.Sort(sorted)
-		if len(slices.Compact(sorted)) >= 4 && !security.IsDate(digits) {
+		distinct := len(slices.Compact(slices.Sorted(slices.Values([]byte(digits)))))
+		if distinct >= 4 && !security.IsDate(digits) && !security.IsCommon(digits) {
 			return digits
 		}
 	}
-
-	return ""
 }
 
 // ConfirmNewPIN asks before one person's PIN is replaced, and then calls set with a random PIN.
