@@ -21,7 +21,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 	}
 
 	tap := []string{
-		"meeting.reopened", "guest.readmitted", "replies.outdated",
+		"meeting.reopened", "dissenters.named", "guest.readmitted", "replies.outdated",
 		"absence.explained", "acting.allowed", "acting.taken", "acting.ended", "rsvp.given", "chair.passed",
 		"document.attached", "document.moved", "document.removed", "document.replaced",
 		"document.retitled", "document.handling_set", "floor.requested", "floor.cleared", "floor.speaker_list_closed",

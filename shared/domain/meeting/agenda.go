@@ -275,6 +275,9 @@ func (d *decision) normalizeItemDetails(id ItemID, kind ItemKind, b ItemDetails,
 	if _, ok := d.state.People[b.Reporter]; b.Reporter != "" && !ok {
 		return b, newRefusal(NotFound, "reporter")
 	}
+	if d.state.People[b.Reporter].Lapsed.HasLeft && b.Reporter != d.state.ItemDetails(id).Reporter {
+		return b, newRefusal(OutOfOffice, "reporter")
+	}
 
 	if !slices.Contains([]ItemKind{ItemReport, ItemDiscuss, ItemDecide, ItemVote, ItemQuestions, ItemOther}, kind) {
 		return b, newRefusal(Invalid, "type")

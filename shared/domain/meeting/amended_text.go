@@ -35,7 +35,7 @@ func (ConfirmAmendedText) Kind() string   { return "amended_text.confirm" }
 func (AmendedTextConfirmed) Kind() string { return "amended_text.confirmed" }
 
 var (
-	_ = declare(command[ConfirmAmendedText]{byServer: (*decision).confirmAmendedText})
+	_ = canServe && declare(command[ConfirmAmendedText]{byServer: (*decision).confirmAmendedText})
 	_ = declareEvents(StreamItem, inItem(Content.applyTextConfirmation), AmendedTextConfirmed{})
 )
 

@@ -54,6 +54,7 @@ var itemEventKinds = append(floorEventKinds,
 	meeting.VoteAnnounced{}.Kind(),
 	meeting.VoteCorrected{}.Kind(),
 	meeting.VoteDated{}.Kind(),
+	meeting.DissentersNamed{}.Kind(),
 	meeting.VoteAnnulled{}.Kind(),
 	meeting.TellersAppointed{}.Kind(),
 )

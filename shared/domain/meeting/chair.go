@@ -78,8 +78,8 @@ func (ActingEnded) Kind() string           { return "acting.ended" }
 var (
 	_ = declare(command[PassChair]{decide: (*decision).passChair})
 	_ = declare(command[AllowActing]{decide: (*decision).allowActingForChair})
-	_ = declare(command[ReportChairConnection]{byServer: (*decision).reportChairConnection})
-	_ = declare(command[Reassign]{
+	_ = canServe && declare(command[ReportChairConnection]{byServer: (*decision).reportChairConnection})
+	_ = canServe && declare(command[Reassign]{
 		onShelf:         (*decision).reassignFolders,
 		byServer:        (*decision).reassignAfterPeopleRemoved,
 		ignoresVoteBase: true,

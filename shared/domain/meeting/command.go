@@ -81,8 +81,8 @@ var (
 )
 
 // declare makes a command known to Decide and to the codec. Call it beside the command, as `var _ = declare(command[C]{…})`. It
-// panics if the type or the kind is declared twice.
-func declare[C Command](rules command[C]) struct{} {
+// returns true, and panics if the type or the kind is declared twice. See also canServe.
+func declare[C Command](rules command[C]) bool {
 	var zero C
 	return declareUntyped(zero, command[Command]{
 		decide:            untyped(rules.decide),
@@ -100,7 +100,7 @@ func declare[C Command](rules command[C]) struct{} {
 	})
 }
 
-func declareUntyped(c Command, rules command[Command]) struct{} {
+func declareUntyped(c Command, rules command[Command]) bool {
 	if rules.checksAllItself && rules.by != nil {
 		panic("command " + c.Kind() + " has a check that is never called")
 	}
@@ -114,7 +114,7 @@ func declareUntyped(c Command, rules command[Command]) struct{} {
 	if rules.decide != nil {
 		clientCommandTypes.Declare(c)
 	}
-	return struct{}{}
+	return true
 }
 
 // untyped converts f to a function that must be called only with a C. It returns nil if f is nil.

@@ -61,7 +61,7 @@ func (c AnswerConsultation) WithFileSize(pages int, bytes int64) Command {
 
 var (
 	_ = declare(command[AnswerConsultation]{decide: (*decision).answerConsultation, purposes: polls})
-	_ = declare(command[AttachAnswerForm]{purposes: polls, byServer: (*decision).attachAnswerForm})
+	_ = canServe && declare(command[AttachAnswerForm]{purposes: polls, byServer: (*decision).attachAnswerForm})
 )
 
 // AnswerFileName returns the name of a file that belongs to an answer which the person may read: their own or, for a

@@ -38,7 +38,7 @@ func (ConsultationLinked) Kind() string        { return "consultation.linked" }
 func (ConsultationExclusionsSet) Kind() string { return "consultation.exclusions_set" }
 
 var (
-	_ = declare(command[FollowSubject]{purposes: polls, byServer: (*decision).followSubject})
+	_ = canServe && declare(command[FollowSubject]{purposes: polls, byServer: (*decision).followSubject})
 	_ = declareEvent(StreamMeeting, State.applyConsultationLinked)
 	_ = declareEvent(StreamMeeting, State.applyConsultationExclusions)
 )

@@ -199,6 +199,8 @@ func (d *decision) factOf(e Event) enteredFact {
 		}
 	case VoteCast:
 		return about(secretariat.FactBallot, string(b.Vote), b.Person)
+	case DissentersNamed:
+		return about(secretariat.FactBallot, string(b.Vote), b.People...)
 	case BallotSealed:
 		if s.Purpose == ForMeeting {
 			return about(secretariat.FactBallot, string(b.Vote), b.Person)
@@ -443,6 +445,10 @@ func (s State) withFact(f EnteredFact) (_ EnteredFact, stands bool) {
 		return f, reply.Reply != "" && reply.By != f.Person
 	case secretariat.FactBallot:
 		v, _ := s.Contents[f.Item].FindVote(VoteID(f.Subject))
+		if slices.Contains(v.NamedDissenters(), f.Person) {
+			f.Ballot = poll.Ballot{Marks: []int{v.OptionAgainst()}}
+			return f, true
+		}
 		f.Ballot, _ = s.BallotOf(f.Item, v.ID, f.Person)
 		return f, v.Entered.Has(f.Person)
 	case secretariat.FactAnswer:

@@ -22,7 +22,7 @@ import (
 var writeUpCommandKinds = []string{
 	"entry.object_to", "objection.answer", "entries.read", "sitting.record", "item.record", "items.order", "count.record",
 	"item.add", "item.change", "item.remove", "meeting.describe", "participant.set", "participant.remove",
-	"vote.prepare", "vote.remove", "vote.appoint_tellers",
+	"vote.prepare", "vote.remove", "vote.appoint_tellers", "dissenters.name",
 }
 
 var mainMinutes = meeting.OfficialRef{Type: official.Minutes}
@@ -36,6 +36,7 @@ func sampleEntryCommands() []meeting.Command {
 		meeting.RecordItem{Item: "gamma", State: meeting.Done},
 		meeting.OrderItems{Order: []meeting.ItemID{"gamma", "alpha"}},
 		countOf(liveResultsVoteID, 1, 0),
+		meeting.NameDissenters{Item: "alpha", Vote: liveResultsVoteID, People: []meeting.PersonID{chair}},
 	}
 }
 

@@ -258,7 +258,7 @@ type LiftRecall struct {
 // Kind implements Command.
 func (LiftRecall) Kind() string { return "document.lift_recall" }
 
-var _ = declare(command[LiftRecall]{byServer: (*decision).liftRecall, purposes: meetingsAndPolls})
+var _ = canServe && declare(command[LiftRecall]{byServer: (*decision).liftRecall, purposes: meetingsAndPolls})
 
 func (d *decision) liftRecall(c LiftRecall) error {
 	mayLift := false
@@ -298,7 +298,7 @@ type ReapplyHandling struct {
 // Kind implements Command.
 func (ReapplyHandling) Kind() string { return "document.reapply_handling" }
 
-var _ = declare(command[ReapplyHandling]{byServer: (*decision).reapplyHandling, purposes: meetingsAndPolls})
+var _ = canServe && declare(command[ReapplyHandling]{byServer: (*decision).reapplyHandling, purposes: meetingsAndPolls})
 
 func (d *decision) reapplyHandling(c ReapplyHandling) error {
 	content := d.state.Contents[c.Item]

@@ -250,7 +250,7 @@ func (d *decision) handOverPart(c HandOver) error {
 
 	d.emit("", ParticipantSet{s.withinTerm(old.asGuest(), d.actor.Roster, d.dayOfTerms())})
 	d.emit("", ParticipantSet{next})
-	if seat := s.Seating.SeatOf(from); seat > 0 && !takesPart {
+	if seat := s.Seating.SeatOf(from); seat > 0 && (s.Seating.SeatOf(to) == 0 || old.Chairman) {
 		d.emit("", SeatAssigned{to, seat})
 	}
 

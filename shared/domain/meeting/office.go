@@ -16,7 +16,7 @@ type FollowOffice struct{}
 // Kind implements Command.
 func (FollowOffice) Kind() string { return "office.follow" }
 
-var _ = declare(command[FollowOffice]{byServer: (*decision).followOffice})
+var _ = canServe && declare(command[FollowOffice]{byServer: (*decision).followOffice})
 
 // WithDetailsOf returns the participant with the details of a person; see roster.State.PersonOn. An outsider becomes a guest
 // of single items, unless p is a guest of the whole meeting.

@@ -90,13 +90,13 @@ func (IssueOfficial) Kind() string       { return "official.issue" }
 func (ExtendOfficial) Kind() string      { return "official.extend" }
 
 var (
-	_ = declare(command[SignOfficial]{purposes: meetingsAndPolls, byServer: (*decision).signOfficialOrAnswer})
-	_ = declare(command[AttachOfficialScan]{purposes: meetingsAndPolls, byServer: decideOfficial[AttachOfficialScan]})
-	_ = declare(command[ReplaceOfficialScan]{purposes: meetingsAndPolls, byServer: decideOfficial[ReplaceOfficialScan]})
-	_ = declare(command[ImportOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ImportOfficial]})
-	_ = declare(command[NumberOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[NumberOfficial]})
-	_ = declare(command[IssueOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[IssueOfficial]})
-	_ = declare(command[ExtendOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ExtendOfficial]})
+	_ = canServe && declare(command[SignOfficial]{purposes: meetingsAndPolls, byServer: (*decision).signOfficialOrAnswer})
+	_ = canServe && declare(command[AttachOfficialScan]{purposes: meetingsAndPolls, byServer: decideOfficial[AttachOfficialScan]})
+	_ = canServe && declare(command[ReplaceOfficialScan]{purposes: meetingsAndPolls, byServer: decideOfficial[ReplaceOfficialScan]})
+	_ = canServe && declare(command[ImportOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ImportOfficial]})
+	_ = canServe && declare(command[NumberOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[NumberOfficial]})
+	_ = canServe && declare(command[IssueOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[IssueOfficial]})
+	_ = canServe && declare(command[ExtendOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ExtendOfficial]})
 )
 
 func (c ExtendOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }

@@ -91,8 +91,8 @@ var (
 	_ = declare(officialCommandOfClients[CommentOnOfficial]())
 	_ = declare(officialCommandOfClients[ReturnOfficial]())
 	_ = declare(officialCommandOfClients[CorrectOfficial]())
-	_ = declare(command[SubmitOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[SubmitOfficial]})
-	_ = declare(command[ApproveOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ApproveOfficial]})
+	_ = canServe && declare(command[SubmitOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[SubmitOfficial]})
+	_ = canServe && declare(command[ApproveOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ApproveOfficial]})
 )
 
 func (c RequestOfficialComments) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }

@@ -28,7 +28,7 @@ func (ConfigureOfficial) Kind() string { return "official.configure" }
 func (RemoveOfficial) Kind() string    { return "official.remove" }
 
 var (
-	_ = declare(command[ConfigureOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ConfigureOfficial]})
+	_ = canServe && declare(command[ConfigureOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ConfigureOfficial]})
 	_ = declare(officialCommandOfClients[RemoveOfficial]())
 )
 

@@ -41,6 +41,7 @@ const (
 	TurnAfterSitting   ProblemKind = "turn_after_sitting"   // a turn without a time was written after Sitting, and may belong to the next
 	SpeechWithoutWords ProblemKind = "speech_without_words" // the minutes would say only that Person spoke
 	VoteNotCounted     ProblemKind = "vote_not_counted"     // the vote with the ID in Subject is prepared, and has no result
+	NoDissenters       ProblemKind = "no_dissenters"        // nobody has named who voted against in that show of hands
 	RollDiffers        ProblemKind = "roll_differs"         // that vote was counted with other people present than are recorded
 	NotMemberInVote    ProblemKind = "not_member_in_vote"   // like NotMember, and an announced vote has counted Person
 	MemberNotListed    ProblemKind = "member_not_listed"    // Person was a member on the day of Sitting; see ApplyTerms
@@ -89,7 +90,7 @@ func (s State) Review(ref OfficialRef, room roster.State) (out []Problem) {
 	for _, id := range items {
 		out = append(out, s.reviewItem(id)...)
 		if ref.Type == official.Minutes {
-			out = slices.Concat(out, s.reviewObjections(id), s.reviewTurns(id))
+			out = slices.Concat(out, s.reviewObjections(id), s.reviewTurns(id), s.reviewDissenters(id))
 		}
 	}
 

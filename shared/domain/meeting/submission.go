@@ -270,6 +270,8 @@ func (d *decision) requestSubmission(c RequestSubmission) error {
 		return newRefusal(BadState, string(d.state.Items[c.Item].State))
 	case old.From == c.From && old.Due == c.Due:
 		return nil
+	case d.hasLeft(c.From):
+		return newRefusal(OutOfOffice, "from")
 	}
 
 	d.emitTo(SecretariatStream(c.Item), SubmissionRequested{c.From, c.Due})

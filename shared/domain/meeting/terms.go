@@ -174,8 +174,9 @@ func (d *decision) limitToTerm(old, p Participant) (Participant, error) {
 		p = d.state.withinTerm(p, d.actor.Roster, d.dayOfTerms())
 	}
 
-	joinsPollAfterLeaving := p.Member && !old.Member && d.state.Purpose == ForOpinions && d.hasLeft(p.Person)
-	if old.equal(p) || joinsPollAfterLeaving {
+	joinsPoll := p.Member && !old.Member && d.state.Purpose == ForOpinions
+	becomesSecretary := p.HasRole(Secretary) && !old.HasRole(Secretary)
+	if old.equal(p) || ((joinsPoll || becomesSecretary) && d.hasLeft(p.Person)) {
 		return p, newRefusal(OutOfOffice, "person")
 	}
 

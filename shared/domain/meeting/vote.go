@@ -152,6 +152,8 @@ type Voting struct {
 	// Choices holds each voter's ballot once the ballots are public: immediately in mode poll.NamesShownLive,
 	// and after the result is announced in mode poll.NamesShownAfterResult.
 	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"`
+	// Dissenters lists, sorted, who voted against in a show of hands, as a secretary has entered it; see NamedDissenters.
+	Dissenters []PersonID `json:"dissenters,omitempty"`
 	// OfflineVoters lists who was disconnected at the deadline.
 	OfflineVoters []PersonID `json:"offline_voters,omitempty"`
 	Reminded      int        `json:"reminded,omitempty"` // number of reminders

@@ -95,8 +95,8 @@ var (
 	_ = declare(command[CloseVote]{decide: (*decision).closeVoteManually})
 	_ = declare(command[CancelVote]{decide: (*decision).cancelVote})
 	_ = declare(command[AnnounceVote]{decide: (*decision).announceVote})
-	_ = declare(command[EndVote]{byServer: (*decision).endVote})
-	_ = declare(command[CountVote]{byServer: (*decision).countVote})
+	_ = canServe && declare(command[EndVote]{byServer: (*decision).endVote})
+	_ = canServe && declare(command[CountVote]{byServer: (*decision).countVote})
 )
 
 // closeVote stops accepting ballots. It also tallies a non-secret vote if s contains all ballots, which is always true

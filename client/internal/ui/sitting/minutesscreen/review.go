@@ -223,6 +223,8 @@ func (v *reviewPage) remedies(group []minutes.Problem) (out []fyne.CanvasObject)
 		if p.Kind == meeting.RollDiffers {
 			add("attendance.title", func() { v.Shell.Go(route.RecordedAttendance{Meeting: meetingID}) })
 		}
+	case meeting.NoDissenters:
+		add("dissenters.title", func() { askForDissenters(v.Env, meetingID, p.Item, meeting.VoteID(p.Subject)) })
 	case meeting.NotMember, meeting.MemberNotListed:
 		add("record_review.apply_terms", func() { v.Shell.ShowErrorToast(v.Device.Submit(meetingID, meeting.ApplyTerms{})) })
 	case meeting.NotMemberInVote, meeting.MemberNotInVote:

@@ -22,6 +22,7 @@ import (
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/shared/domain/floor"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/text"
 )
@@ -469,5 +470,31 @@ func TestProceedingsFitEveryDisplay(t *testing.T) {
 
 		uitest.SaveScreenshot(t, "proceedings", w.Canvas)
 		w.CheckLayouts("proceedings", func() { showTab(w) })
+	})
+}
+
+func TestReviewAsksWhoVotedAgainst(t *testing.T) { // [C64]
+	apptest.Run(t, func(r *apptest.Room) {
+		r.OpenSitting()
+		w := openTab(r)
+		recordVote(w, "Thông qua", "2", "1", "0")
+
+		w.Go(route.Review{Meeting: apptest.MeetingID, Ref: meeting.OfficialRef{Type: official.Minutes}})
+		w.Tap(i18n.T("dissenters.title"))
+		people := r.State().People
+		for _, who := range []meeting.PersonID{apptest.ViceChair, apptest.Member} {
+			w.Tap(i18n.JoinWithDots(people[who].Name, people[who].FullPosition()))
+		}
+		w.Tap(i18n.T("common.save"))
+		w.ExpectText(i18n.T("dissenters.other_count", 2, 1))
+
+		w.Tap(i18n.JoinWithDots(people[apptest.Member].Name, people[apptest.Member].FullPosition()))
+		w.Tap(i18n.T("common.save"))
+		w.ExpectNoText(i18n.T("dissenters.title"))
+
+		entries := r.State().EntriesFor(apptest.ViceChair)
+		if !slices.ContainsFunc(entries, func(f meeting.EnteredFact) bool { return slices.Equal(f.Ballot.Marks, []int{1}) }) {
+			r.T.Errorf("she cannot object to it: %+v", entries)
+		}
 	})
 }

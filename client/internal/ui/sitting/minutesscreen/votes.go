@@ -55,10 +55,15 @@ func (v *tab) openVote(id meeting.VoteID) {
 	case e.Vote.State != meeting.Announced:
 		v.askForCount(e)
 	default:
-		v.showMenu([]widget.MenuItem{
+		items := []widget.MenuItem{
 			{Icon: icons.Eye, Label: i18n.T("proceedings.show_result"), Run: show},
 			{Icon: icons.Pencil, Label: i18n.T("vote.figures.correct"), Run: func() { v.askForCount(e) }},
-		})
+		}
+		if vote, _ := v.Minutes.State(v.meetingID).Contents[v.page.Item.ID].FindVote(id); vote.AcceptsDissenters() {
+			name := func() { askForDissenters(v.Env, v.meetingID, v.page.Item.ID, id) }
+			items = append(items, widget.MenuItem{Icon: icons.Users, Label: i18n.T("dissenters.title"), Run: name})
+		}
+		v.showMenu(items)
 	}
 }
 

@@ -1,0 +1,4 @@
+package meeting
+
+// canServe is described in build.go.
+const canServe = false
