@@ -55,10 +55,10 @@ type Holding struct {
 	With string `json:"with,omitempty"`
 	// Role is set for HoldsMembership.
 	Role org.Role `json:"role,omitempty"`
-	// IsFurtherOffice marks a position other than the first, and a seat in a body other than the Committee. Such an office seldom
-	// passes to the same successor.
+	// IsFurtherOffice marks a position other than the person's post in the office, and a seat in a body other than the Committee.
+	// Such an office seldom passes to the same successor.
 	IsFurtherOffice bool `json:"is_further_office,omitempty"`
-	// Day is the day of a meeting, or the due date of a task. It may be empty.
+	// Day is the day of a meeting, the due date of a task, or the last day of a term. It may be empty.
 	Day org.Date `json:"day,omitempty"`
 	// Item is the number of a restricted item. IsRestricted is true for it, for its tasks, and for a restricted folder.
 	Item         string `json:"item,omitempty"`
@@ -68,6 +68,15 @@ type Holding struct {
 // ID identifies the holding among those of its holder.
 func (h Holding) ID() string { return string(h.Kind) + "/" + h.Key }
 
+// IsTerm reports whether the ID of a Holding names a position or a membership. Only these have dates, and so can pass on a later day.
+func IsTerm(holdingID string) bool {
+	kind, _, _ := strings.Cut(holdingID, "/")
+	return kind == string(HoldsPosition) || kind == string(HoldsMembership)
+}
+
+// maxDaysAhead limits HandOver.FirstDay.
+const maxDaysAhead = 366
+
 // HandOver is the command that passes the chosen Holdings of a person or a unit to another. Only an administrator may send it, and never
 // in their own favour. It skips the IDs that the holder does not have, so it can be repeated.
 type HandOver struct {
@@ -76,10 +85,10 @@ type HandOver struct {
 	To Holder `json:"to,omitzero"`
 	// Holdings has the IDs of what passes.
 	Holdings []string `json:"holdings,omitempty"`
-	// FirstDay is the successor's first day. The terms that pass end on the day before. Empty means today. It is tomorrow
-	// at the latest, because all but the terms pass at once.
+	// FirstDay is the successor's first day. The terms that pass end on the day before. Empty means today. It may be up to
+	// 366 days ahead if IsTerm is true for all Holdings.
 	FirstDay org.Date `json:"first_day,omitempty"`
-	// KeepsPosition lets the successor keep their own first position beside the predecessor's first one. Otherwise it ends.
+	// KeepsPosition lets the successor keep their own post in the office beside the predecessor's. Otherwise it ends.
 	KeepsPosition bool `json:"keeps_position,omitempty"`
 	// Leaves ends the person's other terms and their account on the day before FirstDay, or dissolves the unit. The successor of a
 	// dissolved unit gets its name as a short name.
@@ -102,7 +111,8 @@ type handover struct {
 	events []Event
 }
 
-// Holdings lists what a person or a unit holds in the roster on a day or later.
+// Holdings lists what a person or a unit holds in the roster on a day or later. For a person who has left, it also lists the terms of
+// their last day that nobody has succeeded to.
 func (s State) Holdings(of Holder, day org.Date) (out []Holding) {
 	for _, h := range s.holdings(of, day) {
 		out = append(out, h.Holding)
@@ -117,11 +127,12 @@ func (s State) holdings(of Holder, day org.Date) (out []holding) {
 		add(Holding{Kind: HoldsRole, Key: string(role), Title: string(role)}, func(h *handover) { h.passRole(role) })
 	}
 
+	day = cmp.Or(s.StandingOn(of.Person, day).LastDay, day)
 	for _, p := range s.Org.Positions {
 		isOfHolder := p.Person == of.Person || (of.Unit != "" && p.Unit == of.Unit && !s.RemovedPersonIDs[p.Person])
-		if isOfHolder && !p.EndedBefore(day) {
+		if isOfHolder && !p.EndedBefore(day) && !s.hasSuccessor(p) {
 			x := s.holdingOfPosition(of, p)
-			x.IsFurtherOffice = of.Person != "" && p != s.firstPosition(of.Person, day)
+			x.IsFurtherOffice = of.Person != "" && p != s.postInOffice(of.Person, day)
 			add(x, func(h *handover) { h.passPosition(p, of.Person != "" && !x.IsFurtherOffice) })
 		}
 	}
@@ -149,12 +160,33 @@ func (s State) holdings(of Holder, day org.Date) (out []holding) {
 	return out
 }
 
-// firstPosition returns the position that a person's title begins with on a day, or the zero Position.
-func (s State) firstPosition(who PersonID, day org.Date) org.Position {
-	if held := s.Org.PositionsOn(who, day); len(held) > 0 {
-		return held[0]
+// hasSuccessor reports whether a position has an end, after which its title is given to somebody in the same unit.
+func (s State) hasSuccessor(p org.Position) bool {
+	return p.Until != "" && slices.ContainsFunc(s.Org.Positions, func(q org.Position) bool {
+		return q.Title == p.Title && q.Unit == p.Unit && q.From > p.Until && q.Person != p.Person
+	})
+}
+
+// postInOffice returns the position in which a person works for the office on a day, or the zero Position. It need not be the one that is
+// printed first, which is often a Party title.
+func (s State) postInOffice(who PersonID, day org.Date) org.Position {
+	rank := func(p org.Position) int {
+		switch office := s.Org.IssuingBody("").Unit; {
+		case p.Title == "":
+			return 3
+		case office != "" && s.Org.IsWithin(p.Unit, office):
+			return 0
+		case p.Unit == "" && p.Main:
+			return 2
+		}
+		return 1
 	}
-	return org.Position{}
+
+	held := s.Org.PositionsOn(who, day)
+	if len(held) == 0 {
+		return org.Position{}
+	}
+	return slices.MinFunc(held, func(a, b org.Position) int { return rank(a) - rank(b) })
 }
 
 func (s State) holdingOfPosition(of Holder, p org.Position) Holding {
@@ -162,6 +194,7 @@ func (s State) holdingOfPosition(of Holder, p org.Position) Holding {
 		Kind:  HoldsPosition,
 		Key:   strings.Join([]string{string(p.Person), string(p.Unit), string(p.From), p.Title}, "/"),
 		Title: org.TitleWithUnit(p.Title, s.Org.Units[p.Unit].Name),
+		Day:   p.Until,
 	}
 	if of.Unit != "" {
 		out.Title = strings.TrimSuffix(s.People[p.Person].Name+", "+p.Title, ", ")
@@ -179,8 +212,11 @@ func holdingsInBody(b org.Body, of Holder, day org.Date) (out []holding) {
 	}
 
 	for _, m := range b.Members {
-		if m.Person == of.Person && !m.EndedBefore(day) {
-			x := Holding{Kind: HoldsMembership, Key: "/" + string(m.From), Role: m.Role, IsFurtherOffice: !b.IssuesForOtherMeetings}
+		isSuccessor := func(x org.Membership) bool {
+			return m.Until != "" && x.From > m.Until && x.Role == m.Role && x.Person != m.Person
+		}
+		if m.Person == of.Person && !m.EndedBefore(day) && !slices.ContainsFunc(b.Members, isSuccessor) {
+			x := Holding{Kind: HoldsMembership, Key: "/" + string(m.From), Role: m.Role, Day: m.Until, IsFurtherOffice: !b.IssuesForOtherMeetings}
 			add(x, func(h *handover, b *org.Body) { h.passMembership(b, m) })
 		}
 	}
@@ -212,8 +248,16 @@ func (s State) CheckHandOver(a Actor, c HandOver) error {
 	needsSuccessor := len(c.Holdings) > 0 || c.To != Holder{}
 	successor := s.Org.Units[c.To.Unit]
 
+	latest := a.Today.AddDays(maxDaysAhead)
+	if c.From.Unit != "" || slices.ContainsFunc(c.Holdings, func(id string) bool { return !IsTerm(id) }) {
+		latest = a.Today
+	}
+
+	// The administrator of a unit names who attends for it.
+	gainsUnit := s.Org.Administers(a.Person, c.To.Unit) && !s.Org.Administers(a.Person, c.From.Unit) && !s.People[a.Person].IsSecretary()
+
 	switch {
-	case !(org.Period{From: day}).IsValid() || day > a.Today.AddDays(1):
+	case !(org.Period{From: day}).IsValid() || day > latest:
 		return &Refusal{"invalid", "first_day"}
 	case !s.IsHolder(c.From):
 		return &Refusal{"not_found", "from"}
@@ -223,11 +267,9 @@ func (s State) CheckHandOver(a Actor, c HandOver) error {
 		return &Refusal{"invalid", "to"}
 	case c.To.Unit != "" && successor.Dissolved:
 		return &Refusal{"not_found", "to"}
-	case c.To.Unit != "":
-		return nil
-	case c.To.Person == a.Person:
+	case gainsUnit, c.To.Person != "" && c.To.Person == a.Person:
 		return &Refusal{"handover_to_self", "to"}
-	case !s.StandingOn(c.To.Person, max(day, a.Today)).MayTakeWork():
+	case c.To.Person != "" && !s.StandingOn(c.To.Person, max(day, a.Today)).MayTakeWork():
 		return &Refusal{"out_of_office", "to"}
 	}
 
@@ -297,10 +339,10 @@ func (h *handover) endPosition(p org.Position) {
 	}
 }
 
-// passPosition also passes the place in the order of precedence, if p is a person's first position and that place is higher.
-func (h *handover) passPosition(p org.Position, isFirst bool) {
+// passPosition also passes the place in the order of precedence, if p is a person's post in the office and that place is higher.
+func (h *handover) passPosition(p org.Position, isPost bool) {
 	h.endPosition(p)
-	if isFirst {
+	if isPost {
 		h.takePlaceOfPredecessor(p)
 	}
 
@@ -310,7 +352,9 @@ func (h *handover) passPosition(p org.Position, isFirst bool) {
 	next.Unit = cmp.Or(h.To.Unit, p.Unit)
 	if h.To.Person != "" {
 		next.Until = "" // the end may be the predecessor's last day
-		next.Main = isFirst && p.Title != ""
+		held := slices.Concat(h.Org.PositionsOn(h.To.Person, h.FirstDay), h.Org.PositionsOn(p.Person, h.FirstDay.AddDays(-1)))
+		followsMain := slices.ContainsFunc(held, func(q org.Position) bool { return q.Main && q.Title != p.Title })
+		next.Main = p.Title != "" && (p.Main || (isPost && (h.KeepsPosition || !followsMain)))
 	}
 
 	if next.IsValid() && !slices.ContainsFunc(h.Org.PositionsOf(next.Person), next.ConflictsWith) {
@@ -319,7 +363,7 @@ func (h *handover) passPosition(p org.Position, isFirst bool) {
 }
 
 func (h *handover) takePlaceOfPredecessor(p org.Position) {
-	own := h.firstPosition(h.To.Person, h.FirstDay)
+	own := h.postInOffice(h.To.Person, h.FirstDay)
 	if isSamePost := own.Title == p.Title && own.Unit == p.Unit; own.Person != "" && !isSamePost && !h.KeepsPosition {
 		h.endPosition(own)
 	}

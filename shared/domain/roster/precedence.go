@@ -24,6 +24,8 @@ type PersonSector struct {
 	Person    PersonID  `json:"person"`
 	Sector    Sector    `json:"sector"`
 	Honorific Honorific `json:"honorific,omitempty"`
+	// IsHead moves the person to the beginning of the sector.
+	IsHead bool `json:"is_head,omitempty"`
 }
 
 // WrittenTitle spells out the title of a position, which keeps its unit and its period.
@@ -87,7 +89,7 @@ func (c ConfirmPrecedence) decideRanks(s State) (events []Event, err error) {
 		confirmed[p.ID] = p
 	}
 
-	for i, p := range (State{People: confirmed}).PeopleBySector() {
+	for i, p := range c.Ranked(State{People: confirmed}) {
 		p.Order = (i + 1) * orderStep
 		if p != s.People[p.ID] {
 			events = append(events, PersonSet{p.WithoutPosition()})
@@ -128,12 +130,22 @@ func (c ConfirmPrecedence) orgChange(s org.State) (out org.Change) {
 	return out
 }
 
-// PeopleBySector returns the people without projectors, in the order that ConfirmPrecedence gives them.
-func (s State) PeopleBySector() []Person {
+// Ranked returns the people without projectors, in the order that the command gives them once they have their sectors in s.
+func (c ConfirmPrecedence) Ranked(s State) []Person {
+	place := map[PersonID]int{}
+	for _, x := range c.People {
+		if x.IsHead {
+			place[x.Person] = -1
+		}
+	}
+
 	all := slices.DeleteFunc(s.SortedPeople(), func(p Person) bool { return p.Kind == KindProjector })
-	slices.SortStableFunc(all, func(a, b Person) int { return cmp.Compare(a.Sector.rank(), b.Sector.rank()) })
+	slices.SortStableFunc(all, func(a, b Person) int { return cmp.Or(a.Sector.rank()-b.Sector.rank(), place[a.ID]-place[b.ID]) })
 	return all
 }
+
+// PeopleBySector returns the people without projectors, by sector and then by rank.
+func (s State) PeopleBySector() []Person { return ConfirmPrecedence{}.Ranked(s) }
 
 // withSector completes the sector and the rank of a person who is being saved. old is zero for a new one. A command that names no
 // sector keeps the confirmed one. A person who gets a sector, but no new rank, is placed at the end of it. The events move the

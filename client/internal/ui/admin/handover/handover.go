@@ -63,7 +63,8 @@ func openForm(env shell.Env, host *pane.Host, from roster.Holder, all protocol.H
 	p := &page{env: env, host: host, view: env.RoomAdmin.Org(), from: from, all: all}
 	p.form = form.New(host, "handover", string(from.Person), string(from.Unit))
 	for _, h := range all.Holdings {
-		if !h.IsRestricted && !h.IsFurtherOffice && h.Kind != roster.HoldsSignature {
+		wasLeftOut := len(all.Refused) > 0 && all.Refused[h.ID()] == ""
+		if !h.IsRestricted && !h.IsFurtherOffice && h.Kind != roster.HoldsSignature && !wasLeftOut {
 			p.chosen = append(p.chosen, h.ID())
 		}
 	}
@@ -234,10 +235,15 @@ func title(h roster.Holding) string {
 func details(h roster.Holding) string {
 	kind := i18n.T("handover.kind." + string(h.Kind))
 	day := datefmt.Day(h.Day)
-	switch {
-	case h.Kind == roster.HoldsMembership:
+	if h.Kind == roster.HoldsMembership {
 		kind = deskui.BodyRoleLabel(h.Role)
-	case h.Day != "" && (h.Kind == roster.HoldsTaskGiven || h.Kind == roster.HoldsTaskTaken):
+	}
+
+	switch {
+	case h.Day == "":
+	case roster.IsTerm(h.ID()):
+		day = i18n.T("handover.until", day)
+	case h.Kind == roster.HoldsTaskGiven || h.Kind == roster.HoldsTaskTaken:
 		day = i18n.T("task.due", day)
 	}
 
@@ -260,9 +266,12 @@ func (p *page) save() error {
 		Leaves:        p.leaves.SelectedIndex() == 0,
 		KeepsPosition: p.keeps.SelectedIndex() == 0,
 	}
-	if c.FirstDay > p.view.Me.Today.AddDays(1) {
-		p.form.ShowFieldError(p.firstDay.Input, i18n.T("handover.first_day_far"))
-		return nil
+	if c.FirstDay > p.view.Me.Today {
+		if c.From.Unit != "" {
+			p.form.ShowFieldError(p.firstDay.Input, i18n.T("handover.first_day_far"))
+			return nil
+		}
+		c.Holdings = slices.DeleteFunc(c.Holdings, func(id string) bool { return !roster.IsTerm(id) })
 	}
 	if c.To == (roster.Holder{}) && (len(c.Holdings) > 0 || !c.Leaves) {
 		return &session.Error{Code: "needs_successor"}
@@ -280,6 +289,21 @@ func (p *page) confirmation(c roster.HandOver) widget.Confirmation {
 	if c.To != (roster.Holder{}) {
 		sentences = append(sentences, i18n.T("handover.confirm_passes", room.NameOf(c.To), len(c.Holdings), from, datefmt.Day(c.FirstDay)))
 	}
+
+	var offices []string
+	for _, h := range p.all.Holdings {
+		if c.From.Person != "" && roster.IsTerm(h.ID()) && slices.Contains(c.Holdings, h.ID()) {
+			offices = append(offices, officeName(h))
+		}
+	}
+
+	if len(offices) > 0 {
+		sentences = append(sentences, i18n.T("handover.confirm_offices", i18n.Join("; ", offices...)))
+	}
+	if len(c.Holdings) < len(p.chosen) {
+		sentences = append(sentences, i18n.T("handover.confirm_rest_waits"))
+	}
+
 	switch {
 	case c.Leaves && c.From.Unit != "":
 		sentences = append(sentences, i18n.T("handover.confirm_dissolves", from))
@@ -288,6 +312,13 @@ func (p *page) confirmation(c roster.HandOver) widget.Confirmation {
 	}
 
 	return widget.Confirmation{Title: i18n.T("handover.confirm"), HelpText: i18n.Join(" ", sentences...), YesLabel: i18n.T("handover.yes")}
+}
+
+func officeName(h roster.Holding) string {
+	if h.Kind == roster.HoldsMembership {
+		return h.Title + " (" + deskui.BodyRoleLabel(h.Role) + ")"
+	}
+	return h.Title
 }
 
 func (p *page) send(c roster.HandOver) {

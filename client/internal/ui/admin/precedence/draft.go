@@ -73,18 +73,32 @@ func (c choices) draft(room roster.State) (out draft) {
 	for _, p := range next.PeopleBySector() {
 		if p.Sector = cmp.Or(c.sectors[p.ID], p.Sector); p.Sector == roster.NoSector {
 			p.Sector = proposeSector(p.FullPosition(), p.IsOutsider())
+			if p.Sector == roster.CommitteeSector && isOutsideCommittee(room, p.ID) { // such as a ward's Chairman in a city's office
+				p.Sector = roster.DepartmentSector
+			}
 		}
 
 		p.Honorific = cmp.Or(c.honorifics[p.ID], p.Honorific)
 		next.People[p.ID] = p
 		if old := room.People[p.ID]; p.Sector != old.Sector || p.Honorific != old.Honorific {
-			out.command.People = append(out.command.People, roster.PersonSector{Person: p.ID, Sector: p.Sector, Honorific: p.Honorific})
+			out.command.People = append(out.command.People, roster.PersonSector{
+				Person:    p.ID,
+				Sector:    p.Sector,
+				Honorific: p.Honorific,
+				IsHead:    p.Sector != old.Sector && headTitles[p.Sector].areHeldIn(p.FullPosition()),
+			})
 		}
 	}
 
-	out.people = next.PeopleBySector()
+	out.people = out.command.Ranked(next)
 	out.offerGroups(room, c.groups)
 	return out
+}
+
+// isOutsideCommittee reports whether the Committee's members are on record, and a person is not among them.
+func isOutsideCommittee(room roster.State, who roster.PersonID) bool {
+	members := room.MembersOn(room.Org.IssuingBody("").ID, room.Day)
+	return org.HasMemberList(members) && !slices.ContainsFunc(members, func(m org.Membership) bool { return m.Person == who })
 }
 
 // offerGroups chooses the usual groups only for the first confirmation, so that one which was declined stays so.
@@ -93,7 +107,7 @@ func (d *draft) offerGroups(room roster.State, chosen map[roster.GroupID]bool) {
 	for _, usual := range usualGroups {
 		g := offeredGroup{Group: roster.Group{ID: usual.id, Name: usual.name, IsOfficial: true}, receivesNotices: usual.receivesNotices}
 		for _, p := range d.people {
-			if !p.IsOutsider() && usual.isMember(p.FullPosition()) {
+			if !p.IsOutsider() && usual.isMember(p) {
 				g.Members = append(g.Members, roster.GroupMember{Person: p.ID, Roles: []roster.GroupRole{roster.GroupRoleWholeMeeting}})
 			}
 		}

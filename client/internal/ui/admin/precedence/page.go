@@ -125,11 +125,14 @@ func (p *page) list() section.Listing {
 var bareTitle = regexp.MustCompile(
 	`(?i)^(phó )?(chủ tịch|bí thư|giám đốc|chánh văn phòng|trưởng (phòng|ban)|chuyên viên( chính)?|công chức|cán bộ|nhân viên|văn thư)$`)
 
-// printedCell shows the position as documents print it, and points out a missing unit.
+// printedCell shows the position as documents print it, and points out a unit that is missing or abbreviated.
 func printedCell(person roster.Person) table.Cell {
 	position := person.FullPosition()
 	if bareTitle.MatchString(position) {
 		return table.Cell{Text: i18n.T("precedence.no_unit", position), Color: theme.NoticeColor}
+	}
+	if writeOut(person.Unit) != person.Unit && strings.Contains(position, person.Unit) {
+		return table.Cell{Text: i18n.T("precedence.short_unit", position), Color: theme.NoticeColor}
 	}
 	return table.Cell{Text: position, Color: theme.SecondaryTextColor}
 }

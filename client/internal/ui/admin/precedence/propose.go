@@ -18,8 +18,12 @@ var abbreviations = map[string]string{
 	"PTP": "Phó Trưởng phòng", "GĐ": "Giám đốc", "PGĐ": "Phó Giám đốc", "CV": "Chuyên viên", "CC": "Công chức",
 	"CHT": "Chỉ huy trưởng", "CHQS": "Chỉ huy quân sự", "BCHQS": "Ban Chỉ huy quân sự", "QS": "quân sự", "CA": "Công an",
 	"ĐU": "Đảng ủy", "BTV": "Ban Thường vụ", "UBMTTQ": "Ủy ban MTTQ", "UBMTTQVN": "Ủy ban MTTQ Việt Nam", "VN": "Việt Nam",
-	"TDP": "Tổ dân phố",
+	"TDP": "Tổ dân phố", "LHPN": "Liên hiệp Phụ nữ", "CCB": "Cựu chiến binh", "VHXH": "Văn hóa - Xã hội", "KTXH": "Kinh tế - Xã hội",
+	"TTPVHCC": "Trung tâm Phục vụ hành chính công", "PVHCC": "Phục vụ hành chính công", "HCC": "hành chính công", "TYT": "Trạm Y tế",
 }
+
+// hyphenated joins the abbreviations that are written in two parts.
+var hyphenated = strings.NewReplacer("VH-XH", "VHXH", "VH - XH", "VHXH", "KT-XH", "KTXH", "KT - XH", "KTXH")
 
 var titleWord = regexp.MustCompile(`\pL+`)
 
@@ -29,7 +33,7 @@ func writeOut(title string) string {
 		title = "Trưởng phòng" + title[len("TP"):]
 	}
 
-	return titleWord.ReplaceAllStringFunc(title, func(word string) string {
+	return titleWord.ReplaceAllStringFunc(hyphenated.Replace(title), func(word string) string {
 		if long, ok := abbreviations[word]; ok {
 			return long
 		}
@@ -78,7 +82,25 @@ var sectorHints = []struct {
 	{roster.FrontSector, "MTTQ|đoàn thanh niên|bí thư đoàn|phụ nữ|nông dân|cựu chiến binh|công đoàn|liên đoàn"},
 	{roster.PartySector, "bí thư|đảng ủy|tỉnh ủy|thành ủy"},
 	{roster.CouncilSector, "HĐND"},
+	{roster.FrontSector, "chủ tịch hội"},
 	{roster.CommitteeSector, "chủ tịch"},
+}
+
+// headTitles has the titles of those who come first in their sector.
+var headTitles = map[roster.Sector]phrases{
+	roster.PartySector:     "bí thư",
+	roster.CouncilSector:   "chủ tịch HĐND",
+	roster.CommitteeSector: "chủ tịch UBND",
+	roster.FrontSector:     "chủ tịch ủy ban MTTQ|chủ tịch MTTQ",
+}
+
+// areHeldIn is like areIn for titles, but does not count a deputy's.
+func (p phrases) areHeldIn(position string) bool {
+	position = org.UnitKey(position)
+	for title := range strings.SplitSeq(string(p), "|") {
+		position = strings.ReplaceAll(position, org.UnitKey("phó "+title), "")
+	}
+	return p != "" && p.areIn(position)
 }
 
 // proposeSector returns the sector that a written-out position with its unit suggests.
@@ -112,9 +134,16 @@ var usualGroups = []usualGroup{
 	{"city-party-standing", "Thường trực Thành ủy", "bí thư thành ủy|bí thư thường trực thành ủy", true},
 	{"council-standing", "Thường trực HĐND", "chủ tịch HĐND|chủ tịch thường trực HĐND|ủy viên thường trực HĐND", true},
 	{"hamlet-heads", "Trưởng các thôn", "trưởng thôn", false},
+	{"southern-hamlet-heads", "Trưởng các ấp", "trưởng ấp", false},
+	{"village-heads", "Trưởng các bản", "trưởng bản", false},
+	{"quarter-heads", "Trưởng các khu phố", "trưởng khu phố", false},
+	{"residential-group-heads", "Tổ trưởng các tổ dân phố", "tổ trưởng tổ dân phố|tổ trưởng dân phố", false},
 }
 
-// isMember is false for the deputy head of a hamlet, whose title contains that of the head.
-func (g usualGroup) isMember(position string) bool {
-	return g.titles.areIn(position) && !phrases("phó trưởng thôn").areIn(position)
+// isMember counts deputies only in the standing bodies.
+func (g usualGroup) isMember(p roster.Person) bool {
+	if g.receivesNotices {
+		return g.titles.areIn(p.FullPosition())
+	}
+	return p.Sector == roster.HamletSector && g.titles.areHeldIn(p.FullPosition())
 }

@@ -167,11 +167,12 @@ func onlyHolder(people []device.PersonRow, title *regexp.Regexp) meeting.PersonI
 func (up *Pages) OpenSetup() {
 	v := up.service.Org()
 	f := form.New(up.host, "office")
-	level := deskui.NewIDDropDown(i18n.T("setup.level"), official.Levels(), official.Commune,
+	present := presentOffice(v.Room.Org)
+	level := deskui.NewIDDropDown(i18n.T("setup.level"), official.Levels(), present.Level,
 		func(l official.Level) input.MenuOption {
 			return input.MenuOption{Label: i18n.T("setup.level." + string(l))}
 		})
-	place := f.AddInput(i18n.T("setup.place"), i18n.T("setup.place_hint"), "", true, roster.MaxName)
+	place := f.AddInput(i18n.T("setup.place"), i18n.T("setup.place_hint"), present.Place, true, roster.MaxName)
 
 	place.Field.OnChanged = func(string) {
 		at := slices.IndexFunc(official.Levels(), func(l official.Level) bool { return withoutLevel(place.Value(), l) != place.Value() })
@@ -200,6 +201,19 @@ func (up *Pages) OpenSetup() {
 	}
 
 	f.Open(i18n.T("setup.title"), i18n.T("setup.propose"), objects...)
+}
+
+// presentOffice returns the level and the place that the Committee's letterhead has, or else a commune without a name.
+func presentOffice(s org.State) official.Office {
+	for _, line := range s.Units[s.IssuingBody("").Unit].Letterhead.Name {
+		for _, level := range official.Levels() {
+			if place := withoutLevel(line, level); place != line {
+				return official.Office{Level: level, Place: place}
+			}
+		}
+	}
+
+	return official.Office{Level: official.Commune}
 }
 
 // withoutLevel turns "xã Tân Minh" into "Tân Minh", because the proposal adds the level.
