@@ -175,6 +175,7 @@ func (m *month) holdSessionWithNotebook() {
 	}
 	m.send(secretary, sessionID,
 		meeting.RecordCount{Item: road.id, VoteDated: meeting.VoteDated{Vote: "vote", Sitting: 1, At: roadVoteAt}, Tally: tally},
+		meeting.NameDissenters{Item: road.id, Vote: "vote", People: []meeting.PersonID{police}},
 		meeting.RecordItem{Item: land.id, State: meeting.Postponed, Reason: landReason})
 }
 

@@ -7,12 +7,14 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
 )
 
 // countedMembers returns, sorted, whom the minutes of a meeting count as members.
@@ -510,25 +512,35 @@ func TestSuccessorTakesTheTitleAndTheRank(t *testing.T) { // [U18]
 	}
 }
 
-func TestSuccessorDoesNotSignBeforeHisFirstDay(t *testing.T) { // [U18]
+func TestSuccessorDoesNotActBeforeHisFirstDay(t *testing.T) { // [U18]
 	c := newCommune(t)
 	c.hire("new", "Đỗ Văn Mới", "Chuyên viên")
 	c.call("m", 0)
 	c.hold("m", chair)
-
-	handover := fromTo(headOfOffice, "new")
-	handover.FirstDay = c.today().AddDays(2)
-	c.refused(meeting.Invalid, c.Services().Registry.Roster().Do(t.Context(), roster.Actor{Person: secretary}, handover))
-	handover.FirstDay = c.today().AddDays(1)
-	c.handOver(handover, everything)
-
+	c.call("next", 9)
 	notice := c.paper("m", official.Notice)
-	if notice.submit() == nil {
-		t.Errorf("it is submitted over the name of %s", notice.latest().Signers.Chair.Name)
+	c.must(notice.submit())
+
+	handover := fromTo(chair, "new")
+	handover.FirstDay = c.today().AddDays(5)
+	early := handover
+	early.Holdings = []string{"documents/m/"}
+	c.refused(meeting.Invalid, c.Services().Registry.Roster().Do(t.Context(), roster.Actor{Person: secretary}, early))
+
+	c.handOver(handover, func(h roster.Holding) bool { return roster.IsTerm(h.ID()) })
+	if notice.approve("new") == nil || len(c.awaitedHandovers()) > 0 {
+		t.Error("the Chairman has been replaced early")
+	}
+	if p := c.meeting("next").People["new"]; !p.Chairman {
+		t.Errorf("in the meeting after his first day he is %+v", p)
 	}
 
-	c.wait(1)
-	c.must(notice.submit())
+	c.wait(5)
+	if len(c.awaitedHandovers()) != 1 {
+		t.Error("the administrator is not reminded of the rest")
+	}
+	c.handOver(handover, everything)
+	c.must(notice.approve("new"))
 }
 
 func TestHandoverLeavesAMeetingThatIsNotWrittenUp(t *testing.T) { // [U18]
@@ -589,4 +601,101 @@ func TestAdministratorCannotMakeHimselfARecipient(t *testing.T) { // [T20]
 		Groups:           []roster.Group{{ID: "g", Name: "Thường trực", Members: []roster.GroupMember{{Person: guest}}}},
 		NoticeRecipients: []org.Recipient{{Group: "g"}},
 	}))
+}
+
+func TestHandoverProposesThePostInTheOffice(t *testing.T) { // [U18]
+	c := newCommune(t)
+	c.change(roster.ChangeOrg{Change: org.Change{Positions: []org.Position{
+		{Person: chair, Title: "Phó Bí thư Đảng ủy", Main: true},
+		{Person: deputy, Title: "Đảng ủy viên", Main: true},
+	}}})
+	c.wait(1)
+
+	c.handOver(fromTo(chair, deputy), func(h roster.Holding) bool { return !h.IsFurtherOffice })
+	if got := c.roster().PersonOn(deputy, c.today()).Position; got != "Đảng ủy viên, Chủ tịch" {
+		t.Errorf("the successor is %q", got)
+	}
+	if left := c.holdings(roster.Holder{Person: chair}); len(left) != 1 || left[0].Title != "Phó Bí thư Đảng ủy" {
+		t.Errorf("what is left for somebody else: %+v", left)
+	}
+}
+
+func TestTermsThatHaveEndedCanStillBeHandedOver(t *testing.T) { // [U18]
+	c := newCommune(t)
+	c.hire("new", "Đỗ Văn Mới", "Chuyên viên")
+	c.call("m", 5)
+	c.endTerms(chair, c.today())
+	c.wait(1)
+
+	c.handOver(fromTo(chair, "new"), everything)
+	s := c.meeting("m")
+	if p := s.People["new"]; !p.Chairman || p.Position != "Chủ tịch" || s.Seating.SeatOf("new") != 1 {
+		t.Errorf("the successor is %+v, in seat %d", p, s.Seating.SeatOf("new"))
+	}
+	if left := c.holdings(roster.Holder{Person: chair}); len(left) > 0 {
+		t.Errorf("left: %+v", left)
+	}
+}
+
+func TestLeaverGetsNoNewPartInAMeeting(t *testing.T) { // [U16]
+	c := newCommune(t)
+	c.call("m", 5)
+	c.endTerms(police, c.today())
+	c.wait(1)
+
+	for _, cmd := range []meeting.Command{
+		meeting.SetParticipant{Participant: meeting.Participant{Person: police, Roles: []meeting.Role{meeting.Secretary}}},
+		meeting.RequestSubmission{Item: "plan", From: police, Due: string(c.today())},
+		meeting.AddItem{ID: "order", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "An ninh", Reporter: police}},
+	} {
+		c.refused(meeting.OutOfOffice, c.Execute("m", secretary, cmd))
+	}
+}
+
+func TestAdministratorCannotHandAUnitToHisOwn(t *testing.T) { // [U18]
+	c := newCommune(t)
+	c.change(roster.SetPerson{Person: roster.Person{ID: "it", Name: "Lý Văn Tin"}.WithRoles(roster.Administrator)})
+	c.change(roster.ChangeOrg{Change: org.Change{Units: []org.Unit{{ID: "his", Name: "Tổ công nghệ", Admins: []org.PersonID{"it"}}}}})
+
+	finances, _ := c.roster().Org.FindUnit("Phòng Kinh tế")
+	cmd := roster.HandOver{From: roster.Holder{Unit: finances.ID}, To: roster.Holder{Unit: "his"}}
+	_, err := c.Services().Registry.Handovers().HandOver(t.Context(), roster.Actor{Person: "it"}, cmd)
+	c.refused("handover_to_self", err)
+}
+
+func TestReportCountsUnfinishedTasksOfEarlierMonths(t *testing.T) { // [H91]
+	c := newCommune(t)
+	c.call("m", 0)
+	c.do("m", secretary, meeting.AddItem{
+		ID:         "staff",
+		Type:       meeting.ItemDiscuss,
+		Details:    meeting.ItemDetails{Title: "Nhân sự"},
+		Restricted: true,
+		Audience:   []meeting.PersonID{chair, police},
+	})
+	c.hold("m", chair)
+
+	for id, source := range map[task.ID]task.Source{
+		"open":       {Meeting: "m", Item: "plan"},
+		"restricted": {Meeting: "m", Item: "staff"},
+		"direct":     {},
+	} {
+		c.must(c.ExecuteTask(chair, task.Assign{
+			Ref:         task.Ref{Task: id},
+			Description: "Báo cáo",
+			Due:         "2027-01-15",
+			Assignee:    task.Party{Person: police},
+			Source:      source,
+		}))
+	}
+	c.wait(60)
+
+	february := protocol.StatisticsQuery{Period: org.Period{From: "2027-02-01", Until: "2027-02-28"}}
+	got, err := c.OfficialDocs().Statistics.Compute(t.Context(), secretary, february)
+	c.must(err)
+
+	text := c.text(generator.Statistics{Statistics: got, Office: c.data("m")}.Document(), nil)
+	if !strings.Contains(text, "hoàn thành 02 nhiệm vụ đã quá hạn") {
+		t.Errorf("the report lacks the two tasks:\n%s", text)
+	}
 }

@@ -210,7 +210,8 @@ func (y *year) finishHandover(from, to meeting.PersonID) {
 
 	y.counts["handed over"]++
 	y.counts["changed"]++
-	if left := y.holdings(cmd.From); slices.ContainsFunc(left, func(h roster.Holding) bool { return h.Kind != roster.HoldsSignature }) {
+	waits := func(h roster.Holding) bool { return h.Kind != roster.HoldsSignature && !roster.IsTerm(h.ID()) } // a vacant post does not
+	if left := y.holdings(cmd.From); slices.ContainsFunc(left, waits) {
 		y.t.Fatalf("%s: %s still holds %+v", y.today(), from, left)
 	}
 }

@@ -65,6 +65,9 @@ type Statistics struct {
 	// Total is the sum of Meetings, and UnitTotal is the sum of Units.
 	Total     MeetingFigures `json:"total,omitzero"`
 	UnitTotal UnitFigures    `json:"unit_total,omitzero"`
+	// OtherTasks counts the unfinished tasks that were given until the end of the period, and are not in UnitTotal: those of other
+	// meetings and, for the whole office without a selection, those given outside meetings.
+	OtherTasks UnitFigures `json:"other_tasks,omitzero"`
 	// Months has an entry for each month of the period up to At, and Meetings one for each meeting, oldest first.
 	Months   []MonthFigures      `json:"months,omitempty"`
 	Meetings []MeetingStatistics `json:"meetings,omitempty"`
@@ -235,6 +238,18 @@ type UnitFigures struct {
 	TasksOverdue int `json:"tasks_overdue,omitempty"`
 	TasksOpen    int `json:"tasks_open,omitempty"`
 	TasksUndated int `json:"tasks_undated,omitempty"`
+}
+
+// Plus returns the entry with the counts of another added.
+func (u UnitFigures) Plus(other UnitFigures) UnitFigures {
+	u.Documents += other.Documents
+	u.LateDocuments += other.LateDocuments
+	u.TasksOnTime += other.TasksOnTime
+	u.TasksLate += other.TasksLate
+	u.TasksOverdue += other.TasksOverdue
+	u.TasksOpen += other.TasksOpen
+	u.TasksUndated += other.TasksUndated
+	return u
 }
 
 // Tasks returns the number of tasks.

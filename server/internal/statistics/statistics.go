@@ -12,6 +12,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
 
@@ -68,7 +69,52 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 		}
 	}
 
+	if err := s.addOtherTasks(ctx, total, list); err != nil {
+		return protocol.Statistics{}, fmt.Errorf("statistics of unfinished tasks: %w", err)
+	}
+
 	return total.finish(), nil
+}
+
+// addOtherTasks sets Statistics.OtherTasks, after the period's meetings were added. visible has all the meetings that may be counted.
+func (s *Service) addOtherTasks(ctx context.Context, total *sum, visible []protocol.MeetingSummary) error {
+	open, err := s.registry.Tasks().ListOpen(ctx)
+	if err != nil {
+		return err
+	}
+
+	isCounted := map[task.ID]bool{}
+	for _, t := range total.tasks {
+		isCounted[t.ID] = true
+	}
+
+	isVisible := map[string]bool{"": total.out.WholeOffice && total.out.Body == "" && total.out.Unit == ""}
+	for _, m := range visible {
+		isVisible[m.ID] = true
+	}
+
+	var others []task.Task
+	for _, t := range open {
+		if isCounted[t.ID] || !isVisible[t.Source.Meeting] || org.DateOf(t.AssignedAt) > total.out.Until {
+			continue
+		}
+
+		source := &figures{}
+		if t.Source.Meeting != "" {
+			if source, err = s.figuresOf(ctx, t.Source.Meeting); err != nil {
+				return err
+			}
+		}
+		if source.countsTask(t) {
+			others = append(others, t)
+		}
+	}
+
+	for _, u := range total.taskFigures(others) {
+		total.out.OtherTasks = total.out.OtherTasks.Plus(u)
+	}
+
+	return nil
 }
 
 // selects reports whether a meeting is of the body and the unit that q asks for.

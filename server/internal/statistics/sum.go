@@ -66,7 +66,7 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 	}
 
 	for _, t := range tasks {
-		if t.Parent == "" && (t.Source.Item == "" || slices.Contains(f.OpenItems, t.Source.Item)) {
+		if f.countsTask(t) {
 			s.tasks = append(s.tasks, t.AsOf(roster.State{Org: s.names}, s.out.Until))
 		}
 	}
@@ -116,6 +116,11 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 	}
 }
 
+// countsTask is false for a subtask, and for a task of a restricted item.
+func (f *figures) countsTask(t task.Task) bool {
+	return t.Parent == "" && (t.Source.Item == "" || slices.Contains(f.OpenItems, t.Source.Item))
+}
+
 func (s *sum) addToBody(body org.Body, f protocol.MeetingFigures) {
 	if s.bodies[body.ID] == nil {
 		s.bodies[body.ID] = &protocol.BodyFigures{Name: body.Name, IsCouncil: body.IsCouncil}
@@ -130,20 +135,14 @@ func (s *sum) addToUnit(u protocol.UnitFigures) {
 		s.units[key] = &protocol.UnitFigures{Unit: u.Unit}
 	}
 
-	for _, total := range []*protocol.UnitFigures{s.units[key], &s.out.UnitTotal} {
-		total.Documents += u.Documents
-		total.LateDocuments += u.LateDocuments
-		total.TasksOnTime += u.TasksOnTime
-		total.TasksLate += u.TasksLate
-		total.TasksOverdue += u.TasksOverdue
-		total.TasksOpen += u.TasksOpen
-		total.TasksUndated += u.TasksUndated
-	}
+	*s.units[key] = s.units[key].Plus(u)
+	s.out.UnitTotal = s.out.UnitTotal.Plus(u)
 }
 
-func (s *sum) finish() protocol.Statistics {
-	for _, t := range task.ComputeStats(s.tasks, s.calendar, s.out.At) {
-		s.addToUnit(protocol.UnitFigures{
+// taskFigures counts tasks by unit. A unit may have several entries.
+func (s *sum) taskFigures(tasks []task.Task) (out []protocol.UnitFigures) {
+	for _, t := range task.ComputeStats(tasks, s.calendar, s.out.At) {
+		out = append(out, protocol.UnitFigures{
 			Unit:         t.Unit,
 			TasksOnTime:  t.CompletedOnTimeCount,
 			TasksLate:    t.CompletedLateCount,
@@ -151,6 +150,14 @@ func (s *sum) finish() protocol.Statistics {
 			TasksOpen:    t.OpenCount,
 			TasksUndated: t.CompletedUndatedCount,
 		})
+	}
+
+	return out
+}
+
+func (s *sum) finish() protocol.Statistics {
+	for _, u := range s.taskFigures(s.tasks) {
+		s.addToUnit(u)
 	}
 
 	for _, body := range append(s.names.SortedBodies(), org.Body{}) {

@@ -182,6 +182,25 @@ func (r Result) VerdictSentence(p Poll) Phrase {
 	return phrase("vote.result.grades", len(p.Options), r.ValidBallots())
 }
 
+// MajorityClause returns the reason of a verdict as the end of a sentence, for example "với 12/19 thành viên tán thành (quá nửa tổng số
+// thành viên)". It is empty unless a proposal has passed or failed by the required majority alone.
+func (r Result) MajorityClause(p Poll) Phrase {
+	base := r.Rule.Base.wordedFor(r.Members, r.NonMembers)
+	share := r.Rule.Need.Phrase(base)
+	key := "vote.clause.short_of_majority"
+
+	switch {
+	case p.Method != Approve || share.Empty() || r.Reason == ChairmanVotedAgainst:
+		return Phrase{}
+	case r.Verdict == Passed && r.Reason == Majority:
+		key = "vote.clause.majority"
+	case r.Verdict != Failed || r.For >= r.Needed:
+		return Phrase{}
+	}
+
+	return r.WithSilenceNote(phrase(key, r.For, r.Base, base.unitPhrase(), p.inFavourLabelInSentence(), share))
+}
+
 func (r Result) undecidedSentence(p Poll) Phrase {
 	switch r.Reason {
 	case NoQuorum:

@@ -37,7 +37,7 @@ func TestAttendanceListAsAWorkbook(t *testing.T) {
 
 	got := strings.Join(all, "\n")
 	for _, want := range []string{
-		"Khi khai mạc có 1/4 thành viên có mặt; cần ít nhất 3. Thành viên dự họp: 3/4.",
+		"Khi khai mạc có 1/4 thành viên có mặt (cần ít nhất 3 thành viên); đến 08 giờ 43 có 3/4 thành viên, đủ điều kiện",
 		"1|Nguyễn Văn Minh|Chủ tịch|07:52",
 		"2|Trần Thị An|Phó Chủ tịch|08:43||Đến muộn; Dự một phần qua điện thoại",
 		"3|Lê Quốc Bình|Giám đốc Sở Tài chính|08:17|11:00|Đến muộn; Ra 09:00, vào 09:30",

@@ -71,7 +71,7 @@ func TestNoticeMentionsOnlyWhatTheRecordHas(t *testing.T) {
 
 	documents := s.documentTextsByKind()
 	wantInDocument(t, documents["notice"], true, "Kết quả xem xét các nội dung như sau:", "1. Về nước sạch")
-	wantInDocument(t, documents["notice"], true, "Các thành viên không thông qua nội dung “Thông qua đề án”, với 3/7 thành viên tán thành")
+	wantInDocument(t, documents["notice"], true, "Các thành viên không thông qua nội dung “Thông qua đề án”, do chỉ có 3/7 thành viên tán thành")
 	wantInDocument(t, documents["notice"], false, "Sau khi nghe", "thống nhất", "Lê Văn E.")
 	wantInDocument(t, documents["minutes"], true, "Không tán thành: đồng chí Lê Văn E., Ủy viên; đồng chí Lê Văn F.")
 }

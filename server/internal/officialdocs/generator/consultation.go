@@ -1,6 +1,7 @@
 package generator
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -32,7 +33,7 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 		Created:  c.Questions[0].Closed.In(s.Zone),
 		FontSize: 13,
 		Kind:     "BÁO CÁO",
-		Subject:  []string{"Tổng hợp kết quả lấy ý kiến bằng văn bản", s.Meeting.Title},
+		Subject:  []string{"Tổng hợp kết quả lấy ý kiến bằng văn bản", s.consultationSubject()},
 	}
 
 	out.Body = slices.Concat([]decree30.Block{s.summaryOpening(), decree30.Heading{Text: "I. VIỆC LẤY Ý KIẾN", Level: 1}},
@@ -194,19 +195,23 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 
 	counts := fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d", r.For-len(r.SilentConsent), r.Against, r.Neutral)
 	if missing := len(members) - r.Cast; missing > 0 {
-		counts += fmt.Sprintf("; không có phiếu hợp lệ: %d", missing)
+		counts += fmt.Sprintf("; %s: %d", noAnswerText(v), missing)
 	}
 
+	verdict := cmp.Or(s.majoritySentence(v, r), meeting.ConsultationVerdict(r).Render(s.translate))
 	out := append(questionBlocks(n, v),
 		paragraphPart("counts", counts+"."),
-		decree30.BlockGroup{
-			ID: "verdict",
-			Blocks: []decree30.Block{
-				decree30.Text{Runs: []decree30.Run{{Text: meeting.ConsultationVerdict(r).Render(s.translate) + ".", Bold: true}}},
-			},
-		})
+		decree30.BlockGroup{ID: "verdict", Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: verdict + ".", Bold: true}}}}})
 
 	return append(out, s.opinionBlocks(v)...)
+}
+
+// noAnswerText describes the members without a counted answer. It stays true if one of them answers later.
+func noAnswerText(v meeting.Voting) string {
+	if v.Cause == meeting.ClosedManually {
+		return "chưa trả lời khi kết thúc"
+	}
+	return "không trả lời trong thời hạn"
 }
 
 // opinionBlocks prints every answer to a question but a plain consent. Members who gave the same answer share a paragraph.
@@ -246,7 +251,7 @@ func (s MeetingData) consultedMembersTable() decree30.Table {
 	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Họ và tên", Width: 40},
 		{Title: "Chức vụ", Width: 38}, {Title: "Ghi nhận lúc", Width: 36}, {Title: "Ghi chú", Width: 40}}}
 	for n, m := range s.Meeting.Consultation.Members {
-		received := "Không có phiếu hợp lệ"
+		received := capitalize(noAnswerText(s.Meeting.Consultation.Questions[0]))
 		if len(m.Answer.Ballots) > 0 {
 			received = datefmt.Stamp(m.Answer.At.In(s.Zone))
 		}
@@ -268,7 +273,7 @@ func (s MeetingData) consultedMemberNotes(m record.ConsultedMember) string {
 	}
 
 	if slices.Contains(s.Meeting.Consultation.Questions[0].Result.SilentConsent, m.Person) {
-		notes = append(notes, "không trả lời trong thời hạn, được coi là đồng ý")
+		notes = append(notes, "được coi là đồng ý")
 	}
 	if m.Answer.File.Hash != "" {
 		notes = append(notes, "có tệp kèm theo")

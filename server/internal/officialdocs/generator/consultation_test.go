@@ -133,7 +133,7 @@ func TestSummaryStatesRecusalsAndSilentConsent(t *testing.T) {
 	}
 
 	wantInDocument(t, plainText(doc), true, "Lê Văn F., Ủy viên. Lý do: Vợ là nhà thầu. Người này vẫn được tính", "Số phiếu gửi đi: 6.",
-		"Đồng ý: 5;", "6/7", "đã tính 1 người không trả lời", "Không trả lời trong thời hạn, được coi là đồng ý")
+		"Đồng ý: 5;", "6/7", "đã tính 1 người không trả lời", "Được coi là đồng ý")
 	wantInDocument(t, plainText(doc), false, "được lấy ý kiến đồng ý")
 }
 

@@ -94,7 +94,7 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 				"notice! Thông qua: 4/7",
 				"minutes: Thông qua: 4/7",
 				"minutes: hủy bỏ kết quả",
-				"minutes: Không thông qua: 3/7",
+				"minutes: không được thông qua do chỉ có 3/7",
 			},
 		},
 		"a cancelled vote": {func(s *meetingScript) {
@@ -139,7 +139,8 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 		"as many for as against, but fewer than half": {func(s *meetingScript) {
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011222")
 		}, []string{
-			"minutes: Không thông qua: 2/7", "minutes! ngang nhau", "notice: không thông qua", "notice: với 2/7", "resolution! mức phí mới",
+			"minutes: không được thông qua do chỉ có 2/7", "minutes! ngang nhau",
+			"notice: không thông qua", "notice: chỉ có 2/7", "resolution! mức phí mới",
 		}},
 		"a recusal from the parent of the item": {
 			func(s *meetingScript) {
@@ -152,7 +153,7 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 				s.vote("rate", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "000111")
 			},
 			[]string{
-				"minutes: Không thông qua: 3/7",
+				"minutes: không được thông qua do chỉ có 3/7",
 				"minutes: Không tham gia biểu quyết:",
 				"minutes: Có bãi đỗ xe",
 				"protocols: Có bãi đỗ xe",
@@ -179,7 +180,7 @@ func TestDocumentsReportEverythingThatHappenedToAnItem(t *testing.T) {
 			},
 			[]string{
 				"minutes: Mức phí quá cao",
-				"minutes: Không thông qua",
+				"minutes: không được thông qua",
 				"minutes: Kết luận của đồng chí Nguyễn Văn Hùng, Chủ tịch UBND xã:\nGiao nghiên cứu lại.",
 				"minutes: rút khỏi chương trình. Lý do: Chờ ý kiến thẩm định.",
 				"notice: Giao nghiên cứu lại.",

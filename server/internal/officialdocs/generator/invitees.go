@@ -69,15 +69,24 @@ func (s MeetingData) invitedGroups() []namedGroup {
 // isItemGuest reports whether a person is invited only to single items.
 func isItemGuest(p record.Person) bool { return p.HasRole(meeting.Guest) && !p.Member }
 
-// inviteeBlocks lists who is invited to the whole meeting, and then the guests of single items (SPEC [O30]). It does not say of which
-// items, because the audience of a restricted item is not public.
+// isRestrictedGuest reports whether a person is invited only to restricted items. Documents for the whole meeting do not name such a
+// guest, whose position could reveal the subject.
+func (s MeetingData) isRestrictedGuest(p record.Person) bool {
+	items := slices.DeleteFunc(slices.Clone(s.Meeting.Items), func(i record.Item) bool { return !slices.Contains(i.Audience, p.Person) })
+	return isItemGuest(p) && len(items) > 0 && !slices.ContainsFunc(items, func(i record.Item) bool { return !i.Restricted })
+}
+
+// inviteeBlocks lists who is invited to the whole meeting, and then the guests of single items (SPEC [O30]).
 func (s MeetingData) inviteeBlocks() []decree30.Block {
 	plan := s.Meeting.Invitation
 	var people, itemGuests []record.Person
+	hasRestrictedGuests := false
 	for _, p := range plan.Invitees {
 		switch {
 		case slices.ContainsFunc(plan.Units, func(u record.InvitedUnit) bool { return slices.Contains(u.Added, p.Person) }):
 			// A unit stands for the people whom it adds, so that its answer does not change an invitation that has been issued.
+		case s.isRestrictedGuest(p):
+			hasRestrictedGuests = true
 		case isItemGuest(p):
 			itemGuests = append(itemGuests, p)
 		default:
@@ -94,6 +103,9 @@ func (s MeetingData) inviteeBlocks() []decree30.Block {
 	if len(itemGuests) > 0 {
 		out = append(out, paragraphPart("item guests", "Mời dự nội dung có liên quan:"))
 		out = append(out, dashedList(s.inviteeEntries(itemGuests, nil))...)
+	}
+	if hasRestrictedGuests {
+		out = append(out, paragraphPart("restricted guests", "Đại biểu dự nội dung có thành phần hạn chế được mời theo danh sách riêng."))
 	}
 
 	return out

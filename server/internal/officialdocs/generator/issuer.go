@@ -115,6 +115,8 @@ func (s MeetingData) recipientName(kind official.Kind, r org.Recipient) string {
 		return s.capitalizedNameWithHonorific(record.Person{}.WithDetailsOf(s.Office.People[r.Person]))
 	case item.Restricted:
 		return "Thành phần dự nội dung " + item.Number
+	case kind == official.OpinionRequest: // the letter is addressed to them
+		return "Như trên"
 	case s.Meeting.Purpose == meeting.ForOpinions:
 		return s.terms("Các thành viên được lấy ý kiến")
 	case kind == official.Invitation:

@@ -100,7 +100,9 @@ func (m *randomMeeting) debateDraft() {
 		}
 	}
 
-	m.matters = append(m.matters, played)
+	if version > 1 { // otherwise a notice does not name the text
+		m.matters = append(m.matters, played)
+	}
 }
 
 // checkMatters checks that the notices state each adopted text and each election once, with the version or the winners.

@@ -146,11 +146,11 @@ func TestDocumentsStateTheOutcomeOfAMatter(t *testing.T) {
 				s.cast("fee", "again", "0000111")
 			},
 			[]string{
-				"minutes: Không thông qua",
+				"minutes: không được thông qua",
 				"minutes: biểu quyết lại",
 				"minutes: (vòng 2)",
 				"notice: thống nhất thông qua", "notice: với 4/7",
-				"notice! Không thông qua",
+				"notice! không thông qua",
 			},
 		},
 		"an annulled result": {func(s *meetingScript) {
@@ -211,7 +211,7 @@ func TestDocumentsSayThatAVoteWasOfNoBody(t *testing.T) {
 
 	documents := s.documentTextsByKind()
 	for _, kind := range []string{"minutes", "notice"} {
-		wantInDocument(t, documents[kind], true, "không phải quyết định của một cơ quan")
+		wantInDocument(t, documents[kind], true, "không thay quyết định của cơ quan có thẩm quyền")
 		wantInDocument(t, documents[kind], false, "72/2025")
 	}
 }

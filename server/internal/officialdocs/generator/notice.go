@@ -136,8 +136,8 @@ func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 	}
 
 	sentences := cmp.Or(s.decisionText(v, outcome), voteIntro(v)+" "+outcome+".")
-	if rule := v.Result.Rule; rule.WithoutBody {
-		sentences += " " + rule.SourcePhrase().Render(s.translate) + "."
+	if v.Result.Rule.WithoutBody {
+		sentences = joinSentences(sentences, s.ruleSourceText(v.Result))
 	}
 
 	part := paragraphPart("vote "+string(v.ID), sentences)
@@ -158,7 +158,9 @@ func (s MeetingData) decisionText(v record.Vote, verdict string) string {
 	}
 
 	decider := cmp.Or(s.Office.Org.Bodies[s.Meeting.Body].Name, s.terms("các thành viên"))
-	if r := v.Result; r.Rule.WithoutBody || r.Members == 0 || r.NonMembers > 0 {
+	if r := v.Result; s.isPublicVote(r) {
+		decider = "cuộc họp"
+	} else if r.Rule.WithoutBody || r.Members == 0 || r.NonMembers > 0 {
 		decider = "những người biểu quyết"
 	}
 	if v.Plan.InAdvance {
@@ -176,5 +178,10 @@ func (s MeetingData) decisionText(v record.Vote, verdict string) string {
 		subject = "nội dung “" + question + "”"
 	}
 
-	return strings.TrimSpace(capitalize(decider) + verb + subject + ", với " + figures + ". " + votedText(v.Setting))
+	out := capitalize(decider) + verb + subject + ", " + cmp.Or(s.majorityClause(v.Voting, v.Result), "với "+figures) + "."
+	if v.Setting.HasSeveralVersions || v.Plan.WithAmendments {
+		return joinSentences(out, votedText(v.Setting))
+	}
+
+	return out
 }

@@ -3,6 +3,7 @@ package generator
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -79,30 +80,32 @@ func (s MeetingData) noticeAttendanceText(sitting record.Sitting) string {
 	return members + ". Cùng dự có " + guests
 }
 
-// guestsText lists the groups and units that were represented, after one "đại diện". A guest who has neither is given by position,
-// before them if that guest outranks them all. The remaining guests are counted. It names no person.
+// guestsText lists, by rank, the groups and units that attended. A guest who has neither is given by position, and the remaining guests
+// are counted. It names no person.
 func (s MeetingData) guestsText(sitting record.Sitting) string {
-	var before, delegations, after []string
+	var names, entries []string
 	others := sitting.Unnamed
+	followsDelegation := false
 	for _, p := range s.guestsInNotice(sitting) {
-		switch name := s.delegationOf(p); {
-		case slices.Contains(delegations, name):
-		case name != "":
-			delegations = append(delegations, name)
-		case p.Position == "" || slices.Contains(slices.Concat(before, after), p.FullPosition()):
+		delegation, isComplete := s.delegationOf(p, sitting)
+		name := cmp.Or(delegation, p.FullPosition())
+		if isListed := slices.Contains(names, name); isListed && delegation != "" {
+			continue
+		} else if isListed || name == "" {
 			others++
-		case len(delegations) == 0:
-			before = append(before, p.FullPosition())
-		default:
-			after = append(after, p.FullPosition())
+			continue
 		}
+
+		names = append(names, name)
+		isDelegation := delegation != "" && !isComplete
+		if isDelegation && !followsDelegation {
+			name = "đại diện " + name
+		}
+		entries = append(entries, name)
+		followsDelegation = isDelegation
 	}
 
-	if len(delegations) > 0 {
-		before = append(before, "đại diện "+strings.Join(delegations, ", "))
-	}
-
-	list := strings.Join(slices.Concat(before, after), "; ")
+	list := strings.Join(entries, "; ")
 	switch {
 	case others == 0:
 		return list
@@ -113,8 +116,7 @@ func (s MeetingData) guestsText(sitting record.Sitting) string {
 	return sentence("%s và %s người khác", list, others)
 }
 
-// guestsInNotice returns, by rank, who attended other than as a member, chair or secretary. It omits a guest who came only for
-// restricted items, because the guest's unit could reveal their subject.
+// guestsInNotice returns, by rank, who attended other than as a member, chair, secretary or guest of only restricted items.
 func (s MeetingData) guestsInNotice(sitting record.Sitting) (out []record.Person) {
 	for _, a := range sitting.Attendees {
 		presided := slices.ContainsFunc(sitting.Chairs, func(p record.Person) bool { return p.Person == a.Person })
@@ -129,14 +131,15 @@ func (s MeetingData) guestsInNotice(sitting record.Sitting) (out []record.Person
 	return out
 }
 
-// delegationOf returns the official group, or else the unit, for which a guest attended. It is "" if there is neither.
-func (s MeetingData) delegationOf(p record.Person) string {
+// delegationOf returns the official group, or else the unit, for which a guest attended a sitting. It is "" if there is neither.
+// isComplete is true for a group of which everybody attended.
+func (s MeetingData) delegationOf(p record.Person, sitting record.Sitting) (name string, isComplete bool) {
 	for _, g := range s.officialGroups() {
 		if slices.Contains(g.people, p.Person) {
-			return g.text
+			return g.text, !slices.ContainsFunc(g.people, func(who meeting.PersonID) bool { return !sitting.Attendee(who).Attended })
 		}
 	}
-	return s.unitOf(p)
+	return s.unitOf(p), false
 }
 
 // unitOf returns the unit for which a person speaks, or "" if that is the body's own.
@@ -169,7 +172,8 @@ func (s MeetingData) noticeLeadIn(items []record.Item) string {
 	}
 
 	var heard []string
-	if len(reporters) > maxReportersNamed {
+	readsAsTwo := func(name string) bool { return strings.Contains(name, ",") || strings.Contains(name, " và ") }
+	if len(reporters) > maxReportersNamed || (len(reporters) > 1 && slices.ContainsFunc(reporters, readsAsTwo)) {
 		heard = append(heard, "các báo cáo")
 	} else if len(reporters) > 0 {
 		heard = append(heard, "báo cáo của "+joinWithAnd(reporters))
@@ -203,11 +207,14 @@ func joinWithAnd(parts []string) string {
 	return strings.Join(parts[:len(parts)-1], ", ") + " và " + parts[len(parts)-1]
 }
 
+// agendaVerbs matches the words with which an item's title says what the meeting is to do with its subject.
+var agendaVerbs = regexp.MustCompile(`^((nghe|xem xét|thảo luận|(cho|xin|lấy|góp) ý kiến|thông qua)(,| và)? )*(về |đối với )?`)
+
 // aboutTitle returns a title in the form of a notice's heading: "Về kế hoạch …".
 func aboutTitle(title string) string {
 	lower := text.LowerFirst(title)
 	if rest, ok := strings.CutPrefix(lower, "v/v "); ok {
 		return "Về việc " + text.LowerFirst(rest)
 	}
-	return "Về " + strings.TrimPrefix(lower, "về ")
+	return "Về " + agendaVerbs.ReplaceAllString(lower, "")
 }

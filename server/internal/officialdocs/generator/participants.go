@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/record"
@@ -68,6 +69,11 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 		}
 	}
 
+	if n := lists.restrictedGuests; n > 0 {
+		text := sentence("Có %s đại biểu chỉ dự nội dung có thành phần hạn chế, được ghi trong biên bản riêng.", n)
+		out.Blocks = append(out.Blocks, paragraphPart("restricted guests", text))
+	}
+
 	if item, _ := s.Meeting.Item(s.Item); sitting.Unnamed > 0 && !item.Restricted {
 		sentence := fmt.Sprintf("Ngoài những người có tên, có %d người khác dự họp.", sitting.Unnamed)
 		out.Blocks = append(out.Blocks, decree30.Paragraph(sentence))
@@ -106,7 +112,11 @@ func (s MeetingData) attendanceAsCount(sitting record.Sitting) []decree30.Block 
 }
 
 // attendeeLists holds the lists of people in the minutes of a sitting. A meeting without members lists its guests among the others.
-type attendeeLists struct{ members, absent, standIns, guests, itemGuests, others []listEntry }
+type attendeeLists struct {
+	members, absent, standIns, guests, itemGuests, others []listEntry
+	// restrictedGuests counts those whom only the minutes of their items name.
+	restrictedGuests int
+}
 
 func (s MeetingData) attendeeLists(sitting record.Sitting) (out attendeeLists) {
 	inAudience := s.nameablePersonFilter()
@@ -132,6 +142,8 @@ func (s MeetingData) attendeeLists(sitting record.Sitting) (out attendeeLists) {
 		case a.StandInFor != "":
 			out.standIns = append(out.standIns, line)
 		case a.Person == sitting.Secretary.Person:
+		case s.Item == "" && s.isRestrictedGuest(a.Participant):
+			out.restrictedGuests++
 		case sitting.MemberCount == 0 || !a.IsGuest():
 			out.others = append(out.others, line)
 		case isItemGuest(a.Participant):
@@ -228,7 +240,38 @@ func (s MeetingData) attendanceAtOpeningText(sitting record.Sitting) string {
 		return text + fmt.Sprintf(s.terms(", đủ điều kiện tiến hành phiên họp (tối thiểu %d/%d thành viên)."), q.Needed, q.Members)
 	}
 
-	return text + fmt.Sprintf("; cần ít nhất %d.", q.Needed)
+	text += fmt.Sprintf(s.terms(" (cần ít nhất %d thành viên)"), q.Needed)
+	if at, present := firstQuorum(sitting); !at.IsZero() {
+		text += fmt.Sprintf(s.terms("; đến %s có %d/%d thành viên, đủ điều kiện tiến hành phiên họp"), s.formatTime(at), present, q.Members)
+	}
+
+	return text + "."
+}
+
+// firstQuorum returns the first recorded arrival after which the required number of members was in the room, and how many were. The
+// time is zero if there is none.
+func firstQuorum(sitting record.Sitting) (first time.Time, present int) {
+	members := slices.DeleteFunc(slices.Clone(sitting.Attendees), func(a record.Attendee) bool {
+		hasTimes := a.AtOpening || !a.Arrived.IsZero()
+		return !a.Member || !a.InRoom || !hasTimes || !a.MemberFrom.IsZero() || !a.MemberUntil.IsZero()
+	})
+	slices.SortStableFunc(members, func(a, b record.Attendee) int { return a.Arrived.Compare(b.Arrived) })
+
+	for _, arrival := range members {
+		at := arrival.Arrived
+		present = 0
+		for _, a := range members {
+			if !a.Arrived.After(at) && a.Stay().Covers(at, at) {
+				present++
+			}
+		}
+
+		if at.After(sitting.Started) && present >= sitting.Opening.Needed {
+			return at, present
+		}
+	}
+
+	return time.Time{}, 0
 }
 
 func listPunctuation(n, of int) string {

@@ -1,6 +1,7 @@
 package generator
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -334,15 +335,13 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	}
 
 	w := s.voteOutcomeFor(v)
-	out := []decree30.Block{decree30.Paragraph(s.voteOpening(v) + " " + w.translatePhrase(v.Result.Rule.SourcePhrase()) + ".")}
+	out := []decree30.Block{decree30.Paragraph(joinSentences(s.voteOpening(v), s.ruleSourceText(v.Result)))}
 	out = append(out, decree30.Paragraphs(s.tellersText(v.Setting))...)
 
 	counts := s.countsSentence(v)
-	verdict := w.resultSentence(v.Result)
+	verdict := cmp.Or(s.majoritySentence(v.Voting, v.Result), w.resultSentence(v.Result))
 	if counts == "" {
 		counts = "Kết quả: " + strings.Join(s.voteCounts(v), "; ") + "."
-	} else if figures, ok := strings.CutPrefix(verdict, "Thông qua: "); ok && v.Result.Reason == poll.Majority {
-		verdict = "Nội dung được thông qua với " + figures
 	}
 
 	out = append(out, decree30.Paragraph(counts))
@@ -365,6 +364,38 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	return out
 }
 
+// ruleSourceText names the source of a vote's rule, or says that no body has decided. It is "" if neither a body nor members take part,
+// because the vote then cannot be taken for a body's decision.
+func (s MeetingData) ruleSourceText(r poll.Result) string {
+	if r.Rule.WithoutBody && s.isPublicVote(r) {
+		return ""
+	}
+	return r.Rule.SourcePhrase().Render(s.translate) + "."
+}
+
+// isPublicVote reports whether all who attend a meeting without a body or members could vote, as the residents of a hamlet do.
+func (s MeetingData) isPublicVote(r poll.Result) bool { return s.Meeting.Body == "" && r.Members == 0 }
+
+// majorityClause is poll.Result.MajorityClause for a vote that stands and is not an election, and otherwise "".
+func (s MeetingData) majorityClause(v meeting.Voting, r poll.Result) string {
+	if v.State == meeting.Annulled || v.Plan.Kind == meeting.Election {
+		return ""
+	}
+	return r.MajorityClause(v.Plan.Poll).Render(s.translate)
+}
+
+// majoritySentence states a verdict with its majorityClause, without a full stop. It is "" if there is no such clause.
+func (s MeetingData) majoritySentence(v meeting.Voting, r poll.Result) string {
+	switch clause := s.majorityClause(v, r); {
+	case clause == "":
+		return ""
+	case r.Verdict == poll.Passed:
+		return "Nội dung được thông qua " + clause
+	default:
+		return "Nội dung không được thông qua " + clause
+	}
+}
+
 // voteOpening states what was voted on, and how.
 func (s MeetingData) voteOpening(v record.Vote) string {
 	method := s.voteOutcomeFor(v).votingMethodText()
@@ -379,8 +410,8 @@ func (s MeetingData) voteOpening(v record.Vote) string {
 	return joinSentences(opening, votedText(v.Setting))
 }
 
-// countsSentence tells the counts of an open vote for or against, in which the members present chose among the usual options. It is ""
-// for any other vote, whose figures need the full list of voteCounts.
+// countsSentence tells the counts of an open vote for or against, in which the members present, or all who attend, chose among the usual
+// options. It is "" for any other vote, whose figures need the full list of voteCounts.
 func (s MeetingData) countsSentence(v record.Vote) string {
 	r := v.Result
 	p := v.Plan.Poll
@@ -388,8 +419,13 @@ func (s MeetingData) countsSentence(v record.Vote) string {
 	isOpenApproval := p.Method == poll.Approve && p.Mode != poll.Secret && !v.Plan.InAdvance
 	isOfMembers := r.Members > 0 && r.Voters == r.Members && r.NonMembers == 0 && !v.CountsStandIns && !item.Restricted
 	hasOwnLabels := slices.ContainsFunc(p.Options, func(o poll.Option) bool { return o.Label != "" })
-	if !isOpenApproval || !isOfMembers || hasOwnLabels || r.IssuedBallots+r.InvalidBallots+r.BlankBallots > 0 {
+	if !isOpenApproval || (!isOfMembers && !s.isPublicVote(r)) || hasOwnLabels || r.IssuedBallots+r.InvalidBallots+r.BlankBallots > 0 {
 		return ""
+	}
+
+	voter := s.terms("thành viên ")
+	if !isOfMembers {
+		voter = "người "
 	}
 
 	var parts []counted
@@ -397,10 +433,13 @@ func (s MeetingData) countsSentence(v record.Vote) string {
 	w := s.voteOutcomeFor(v)
 	for _, row := range append(w.resultRows(), w.nonVoterRows()[0]) {
 		choice := strings.TrimPrefix(text.LowerFirst(row.label), "có mặt ")
-		parts = append(parts, counted{row.count, s.terms("thành viên ") + choice})
+		parts = append(parts, counted{row.count, voter + choice})
 		total += row.count
 	}
 
+	if !isOfMembers && total > 0 {
+		return sentence("Có %s người được biểu quyết có mặt, trong đó %s.", total, countedParts(parts...))
+	}
 	if total == 0 || total != r.Present {
 		return ""
 	}
@@ -408,29 +447,32 @@ func (s MeetingData) countsSentence(v record.Vote) string {
 	return fmt.Sprintf(s.terms("Khi biểu quyết có mặt %d/%d thành viên, trong đó %s."), r.Present, r.Members, countedParts(parts...))
 }
 
-// dissentText names those who voted against in an open vote. It is "" unless the ballots account for the announced figure, which
-// they do not after a count of hands or a correction (SPEC [O31]).
+// dissentText names those who voted against in an open vote. It is "" unless the ballots, or the names that a secretary has entered
+// for a show of hands, account for the announced figure (SPEC [O31]).
 func (s MeetingData) dissentText(v record.Vote) string {
 	p := v.Plan.Poll
-	if p.Mode == poll.Secret || p.Method != poll.Approve || len(v.Corrections) > 0 || v.Cause == meeting.ClosedByManualTally {
+	if p.Mode == poll.Secret || p.Method != poll.Approve || v.Result.Against == 0 {
 		return ""
 	}
 
 	w := Vote{Voting: v.Voting, People: v.Setting.People}
 	var against []record.Person
-	label := ""
+	for _, who := range v.NamedDissenters() {
+		against = append(against, v.Setting.People[who])
+	}
+	text.SortPeople(against, func(p record.Person) (int, string, string) { return p.Order, p.Name, string(p.Person) })
+
 	for _, who := range w.votersWithPublicBallots() {
 		if marks := w.ballot(who).Marks; len(marks) == 1 && p.Options[marks[0]].Side == poll.Against {
 			against = append(against, v.Setting.People[who])
-			label = p.Options[marks[0]].LabelPhrase().Render(s.translate)
 		}
 	}
 
-	if len(against) == 0 || len(against) != v.Result.Against {
+	if len(against) != v.Result.Against {
 		return ""
 	}
 
-	return label + ": " + s.joinPeople(against, "; ") + "."
+	return p.Options[v.OptionAgainst()].LabelPhrase().Render(s.translate) + ": " + s.joinPeople(against, "; ") + "."
 }
 
 func wasAnyoneElectedEarlier(v record.Vote) bool {

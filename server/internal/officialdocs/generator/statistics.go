@@ -241,7 +241,7 @@ func (s Statistics) meetingTable() (title string, out decree30.Table) {
 		for _, m := range s.Months {
 			attended := noFigure
 			if share := m.Attendance(); share.IsKnown() {
-				attended = formatNumber(share.Part) + "/" + formatNumber(share.Whole)
+				attended = outOf(share.Part, share.Whole)
 			}
 			addReportRow(&out, "Tháng "+monthLabel(m), formatNumber(m.Meetings), attended)
 		}
@@ -288,11 +288,11 @@ func (s Statistics) attendanceText(body protocol.BodyFigures) string {
 	case !body.HasMembers():
 		return ""
 	case !body.Attendance().IsKnown():
-		return sentence("%s có %s/%s lượt chưa được điểm danh nên chưa tính tỷ lệ dự họp.",
-			who, body.Unrecorded, body.Unrecorded+body.Expected)
+		return sentence("%s có %s lượt chưa được điểm danh nên chưa tính tỷ lệ dự họp.",
+			who, outOf(body.Unrecorded, body.Unrecorded+body.Expected))
 	}
 
-	out := sentence("%s dự họp %s/%s lượt, đạt %s", who, body.Attended, body.Expected, percentOf(body.Attended, body.Expected))
+	out := sentence("%s dự họp %s lượt, đạt %s", who, outOf(body.Attended, body.Expected), percentOf(body.Attended, body.Expected))
 	if body.Unrecorded > 0 {
 		out += sentence(" (không kể %s lượt chưa điểm danh)", body.Unrecorded)
 	}
@@ -370,7 +370,7 @@ func (s Statistics) pollSection() reportSection {
 
 		answered := noFigure
 		if p.Asked > 0 {
-			answered = formatNumber(p.Answered) + "/" + formatNumber(p.Asked)
+			answered = outOf(p.Answered, p.Asked)
 		}
 		addReportRow(&out.table, p.Title, s.dateText(p.Ended), answered, pollResultText(p.Questions))
 	}
@@ -392,7 +392,7 @@ func repliesText(r protocol.Replies) string {
 	if r.Asked == 0 {
 		return ""
 	}
-	return sentence("; nhận được %s/%s phiếu trả lời, đạt %s", r.Answered, r.Asked, percentOf(r.Answered, r.Asked))
+	return sentence("; nhận được %s phiếu trả lời, đạt %s", outOf(r.Answered, r.Asked), percentOf(r.Answered, r.Asked))
 }
 
 func pollResultText(c protocol.VoteCounts) string {
@@ -413,15 +413,23 @@ func pollResultText(c protocol.VoteCounts) string {
 func (s Statistics) taskSection() reportSection {
 	out := reportSection{
 		title:      "THỰC HIỆN NHIỆM VỤ ĐƯỢC GIAO",
-		paragraphs: []string{s.tasksText()},
+		paragraphs: []string{s.tasksText(), s.otherTasksText()},
 		table:      reportTable("Đơn vị chủ trì", 24, "Được giao", "Đã hoàn thành", "Chưa hoàn thành", "Trong đó quá hạn"),
 		tableTitle: "Nhiệm vụ theo đơn vị chủ trì",
 	}
 
+	structure := s.Office.Office.Org.On(s.Until)
+	var individuals protocol.UnitFigures
 	for _, u := range s.Units {
-		if u.Tasks() > 0 {
-			addReportRow(&out.table, taskCells(cmp.Or(u.Unit, "Cá nhân được giao trực tiếp"), u)...)
+		if u.Unit == "" || u.Unit == structure.Units[structure.IssuingBody("").Unit].Name { // the office is not one of its units
+			individuals = individuals.Plus(u)
+		} else if u.Tasks() > 0 {
+			addReportRow(&out.table, taskCells(u.Unit, u)...)
 		}
+	}
+
+	if individuals.Tasks() > 0 {
+		addReportRow(&out.table, taskCells("Cá nhân được giao trực tiếp", individuals)...)
 	}
 	if len(out.table.Rows) > 1 {
 		out.table.Rows = append(out.table.Rows, append([]string{""}, taskCells("Tổng cộng", s.UnitTotal)...))
@@ -432,10 +440,10 @@ func (s Statistics) taskSection() reportSection {
 
 func (s Statistics) remainingTasksText() string {
 	var parts []string
-	if n := s.UnitTotal.TasksOverdue; n > 0 {
+	if n := s.UnitTotal.TasksOverdue + s.OtherTasks.TasksOverdue; n > 0 {
 		parts = append(parts, sentence("khẩn trương hoàn thành %s nhiệm vụ đã quá hạn", n))
 	}
-	if n := s.UnitTotal.TasksOpen; n > 0 {
+	if n := s.UnitTotal.TasksOpen + s.OtherTasks.TasksOpen; n > 0 {
 		parts = append(parts, sentence("tiếp tục thực hiện %s nhiệm vụ còn lại", n))
 	}
 
@@ -496,6 +504,15 @@ func (s Statistics) tasksText() string {
 		origin, u.Tasks(), datefmt.Day(s.today()), strings.Join(parts, "; "))
 }
 
+func (s Statistics) otherTasksText() string {
+	u := s.OtherTasks
+	if u.Tasks() == 0 {
+		return ""
+	}
+	return sentence("Ngoài ra, còn %s nhiệm vụ được giao từ kỳ trước hoặc ngoài các cuộc họp nêu trên chưa hoàn thành%s.",
+		u.Tasks(), includingCount(u.TasksOverdue, "nhiệm vụ quá hạn"))
+}
+
 // How the figures are counted. The annex of the report and the workbook share these texts.
 const (
 	meetingMethod = "Tính các cuộc họp đã kết thúc, kể cả cuộc họp được thư ký ghi lại sau, theo ngày họp cuối cùng trên thực tế. " +
@@ -507,8 +524,9 @@ const (
 		"lần cuối; bầu cử tính từng vòng. Chưa thông qua gồm cả trường hợp chưa đủ điều kiện quyết định. Bỏ phiếu kín chỉ tính số lần."
 	pollMethod = "Tính các đợt đã công bố kết quả, theo ngày ngừng nhận ý kiến. Số phiếu trả lời gồm cả phiếu giấy do thư ký nhập, " +
 		"tính trên số phiếu đã gửi."
-	taskMethod = "Tính các nhiệm vụ giao tại những cuộc họp, đợt lấy ý kiến trong kỳ, theo đơn vị của người chủ trì; không tính " +
-		"nhiệm vụ của kỳ trước, nhiệm vụ đã thu hồi và phần việc giao lại. Nhiệm vụ hoàn thành là nhiệm vụ đã được xác nhận kết quả. " +
+	taskMethod = "Tính các nhiệm vụ giao tại những cuộc họp, đợt lấy ý kiến trong kỳ, theo đơn vị hiện chủ trì; không tính " +
+		"nhiệm vụ đã thu hồi và phần việc giao lại. Nhiệm vụ khác chỉ được nêu khi chưa hoàn thành. " +
+		"Nhiệm vụ hoàn thành là nhiệm vụ đã được xác nhận kết quả. " +
 		"Đúng hạn hay trễ hạn được xác định theo ngày hoàn thành đã báo cáo và thời hạn sau khi gia hạn (nếu có)."
 )
 
@@ -575,6 +593,9 @@ func formatNumber(n int) string {
 	}
 	return fmt.Sprintf("%s.%03d", formatNumber(n/1000), n%1000)
 }
+
+// outOf returns "6/8". With leading zeros, it would read as a date.
+func outOf(part, whole int) string { return formatNumber(part) + "/" + formatNumber(whole) }
 
 // noFigure stands in a table for a figure that was not recorded, or has nothing to be computed from.
 const noFigure = "–"

@@ -168,7 +168,7 @@ func TestStatisticsComputeNothingFromWhatWasNotRecorded(t *testing.T) { // [H42]
 		t.Errorf("the report has a share, a length or the requester:\n%s", text)
 	}
 
-	wantInDocument(t, text, true, "08/09 lượt chưa được điểm danh", "Cuộc họp có thành phần hạn chế")
+	wantInDocument(t, text, true, "8/9 lượt chưa được điểm danh", "Cuộc họp có thành phần hạn chế")
 	if got := fmt.Sprint(totalsRow("Cộng", s.Total)); got != "[Cộng 1 1 – – – 0 –]" {
 		t.Errorf("the workbook's total is %s", got)
 	}

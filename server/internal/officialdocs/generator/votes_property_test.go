@@ -68,6 +68,9 @@ func (m *randomMeeting) checkVoteDocuments() {
 
 			verdict := vote.resultSentence(v.Result)
 			inMinutes = strings.Replace(inMinutes, "Nội dung được thông qua với ", "Thông qua: ", 1)
+			if m := failedInSentence.FindStringSubmatch(inMinutes); m != nil && strings.HasPrefix(verdict, "Không thông qua: "+m[1]) {
+				inMinutes += verdict // it also has the number that was needed
+			}
 			inMinutes = presentInSentence.ReplaceAllString(inMinutes, "khi biểu quyết $1, tổng số thành viên $2")
 			inMinutes = againstInSentence.ReplaceAllString(inMinutes, "$2 $1")
 			if data.countsSentence(v) != "" { // it omits a count of 0
@@ -125,3 +128,5 @@ func signingSecretary(data MeetingData, sitting int) string {
 	left, _ := data.minutesSignatures(data.Meeting.Sittings[sitting-1].Secretary, record.Person{})
 	return left.Name
 }
+
+var failedInSentence = regexp.MustCompile(`Nội dung không được thông qua do chỉ có (\d+/\d+ [^,]+), chưa đạt`)

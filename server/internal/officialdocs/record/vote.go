@@ -23,6 +23,8 @@ type VoteSetting struct {
 	People map[meeting.PersonID]Person
 	// Document is the title of the document that the vote was about, or "".
 	Document string
+	// HasSeveralVersions is true if that document has been replaced, before or after the vote.
+	HasSeveralVersions bool
 	// Tellers counted the ballots. Their head comes first, then the others in order of precedence.
 	Tellers []Person
 }
@@ -43,6 +45,8 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 		}
 
 		setting := VoteSetting{Voting: b.withStatedTime(sealed.Preview(v)), Document: stored.About}
+		draft, _ := b.state.Contents[item].Document(v.Plan.About.Document)
+		setting.HasSeveralVersions = draft.LatestVersion().Number > 1
 		n := cmp.Or(b.state.SittingOfVote(v), sittingAt(sittings, v.Closed))
 		if n > 0 && !v.Plan.InAdvance {
 			setting.People = b.sittings[n-1].people
