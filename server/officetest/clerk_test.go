@@ -34,7 +34,7 @@ var untidyGuests = []struct {
 	{roster.Person{ID: "inspector", Name: "Tạ Văn Minh", Position: "Thanh tra viên", Unit: "Thanh tra tỉnh"}, roster.DepartmentSector},
 	{roster.Person{ID: "front", Name: "Đinh Thị Nga", Position: "CT", Unit: "Ủy ban MTTQ Việt Nam xã"}, roster.FrontSector},
 	{roster.Person{ID: "council", Name: "Cao Văn Đức", Position: "PCT", Unit: "HĐND xã Tân Minh"}, roster.CouncilSector},
-	{roster.Person{ID: "party", Name: "Nguyễn Văn Quang", Position: "Bí thư", Unit: "Đảng ủy xã"}, roster.PartySector},
+	{roster.Person{ID: "party", Name: "Nguyễn Văn Quang", Position: "Bí thư Đảng ủy, Chủ tịch HĐND xã"}, roster.PartySector},
 }
 
 // TestUntidyCommune confirms an untidy staff list once, and compares the whole text of each document with testdata/month.
@@ -108,7 +108,7 @@ func (m *month) confirmUntidyStaff() {
 	confirm.People = append(confirm.People, roster.PersonSector{Person: "party-deputy", Sector: roster.PartySector})
 	confirm.Groups = []roster.Group{
 		group("party", "Thường trực Đảng ủy", "party", "party-deputy"),
-		group("council", "Thường trực HĐND", "council"),
+		group("council", "Thường trực HĐND", "party", "council"),
 		group("hamlets", "Trưởng các thôn", "east", "west"),
 	}
 	confirm.NoticeRecipients = []org.Recipient{{Group: "party", Note: "để báo cáo"}, {Group: "council", Note: "để báo cáo"}}

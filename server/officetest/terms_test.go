@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/officialdocs/generator"
+	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
@@ -697,5 +698,38 @@ func TestReportCountsUnfinishedTasksOfEarlierMonths(t *testing.T) { // [H91]
 	text := c.text(generator.Statistics{Statistics: got, Office: c.data("m")}.Document(), nil)
 	if !strings.Contains(text, "hoàn thành 02 nhiệm vụ đã quá hạn") {
 		t.Errorf("the report lacks the two tasks:\n%s", text)
+	}
+}
+
+func TestMeetingWithoutMembersSaysWhoCameAndWhoDidNot(t *testing.T) { // [O33]
+	c := newCommune(t)
+	heads := roster.Group{ID: "heads", Name: "Trưởng các thôn", IsOfficial: true}
+	c.do("m", secretary, meeting.Create{Description: meeting.Description{Title: "Đối thoại với nhân dân", Starts: c.Now().Add(-time.Hour)}})
+	for _, hamlet := range []string{"An", "Ba", "Ca"} {
+		id := meeting.PersonID(hamlet)
+		c.change(roster.SetPerson{Person: roster.Person{ID: id, Name: hamlet, Position: "Trưởng thôn " + hamlet, Sector: roster.HamletSector}})
+		heads.Members = append(heads.Members, roster.GroupMember{Person: id})
+	}
+	c.change(roster.SetGroup{Group: heads})
+
+	for _, who := range []meeting.PersonID{deputy, finance, "An", "Ba", "Ca"} {
+		c.do("m", secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: who}})
+	}
+	c.do("m", secretary,
+		meeting.RecordSitting{Closes: true, SittingRecorded: meeting.SittingRecorded{
+			Sitting: 1,
+			Started: c.Now().Add(-time.Hour),
+			Ended:   c.Now().Add(-time.Minute),
+			Chairs:  []meeting.PersonID{deputy},
+		}},
+		meeting.CorrectAttendance{Sitting: 1, Person: finance, As: attendance.Present},
+		meeting.CorrectAttendance{Sitting: 1, Person: "An", As: attendance.Present},
+		meeting.CorrectAttendance{Sitting: 1, Person: "Ba", As: attendance.Absent})
+
+	text := c.text(c.data("m").Minutes()) + c.text(c.data("m").ConclusionNotice())
+	for _, want := range []string{"Vắng mặt: 1\n1. Đồng chí Ba,", "tại buổi đối thoại", "đại diện Phòng Kinh tế", "Trưởng thôn An"} {
+		if !strings.Contains(text, want) || strings.Contains(text, "các thôn") || strings.Contains(text, "thôn Ca") {
+			t.Fatalf("want %q, and nobody of whom nothing is recorded:\n%s", want, text)
+		}
 	}
 }

@@ -183,14 +183,20 @@ func (r Result) VerdictSentence(p Poll) Phrase {
 }
 
 // MajorityClause returns the reason of a verdict as the end of a sentence, for example "với 12/19 thành viên tán thành (quá nửa tổng số
-// thành viên)". It is empty unless a proposal has passed or failed by the required majority alone.
+// thành viên)". It is empty unless a proposal has passed or failed by the required majority, or by the Chairman's vote
+// when exactly half are in favour.
 func (r Result) MajorityClause(p Poll) Phrase {
 	base := r.Rule.Base.wordedFor(r.Members, r.NonMembers)
 	share := r.Rule.Need.Phrase(base)
 	key := "vote.clause.short_of_majority"
+	isCastingVote := r.Reason == ChairmanVotedFor || r.Reason == ChairmanVotedAgainst
 
 	switch {
-	case p.Method != Approve || share.Empty() || r.Reason == ChairmanVotedAgainst:
+	case p.Method != Approve || share.Empty():
+		return Phrase{}
+	case isCastingVote && 2*r.For == r.Base:
+		key = "vote.clause.casting_vote"
+	case isCastingVote:
 		return Phrase{}
 	case r.Verdict == Passed && r.Reason == Majority:
 		key = "vote.clause.majority"

@@ -225,9 +225,15 @@ func (s MeetingData) opinionBlocks(v meeting.Voting) (out []decree30.Block) {
 		}
 
 		opinion := text.LowerFirst(s.choiceLabel(v, b)) + "."
-		if b.Remark != "" {
-			opinion += " " + remarkTitle(v.Plan.Poll.Options[b.Marks[0]]) + ": “" + strings.TrimSuffix(b.Remark, ".") + "”."
+		remark := "“" + strings.TrimSuffix(b.Remark, ".") + "”."
+		switch option := v.Plan.Poll.Options[b.Marks[0]]; {
+		case b.Remark == "":
+		case option.Side == poll.For || option.Side == poll.Against:
+			opinion += " " + remarkTitle(option) + ": " + remark
+		default:
+			opinion = "có " + strings.TrimSuffix(opinion, ".") + " là " + remark
 		}
+
 		if holders[opinion] == nil {
 			opinions = append(opinions, opinion)
 		}

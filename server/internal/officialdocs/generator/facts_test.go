@@ -134,7 +134,7 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 			if key := unannounced.VerdictSentence(unannounced.Result).Key; key != "vote.result.chairman_for" {
 				s.t.Errorf("the verdict before the announcement is %q, want a proposal", key)
 			}
-		}, []string{"minutes: Thông qua: 3/6 thành viên tán thành (đúng một nửa), Chủ tịch tán thành", "minutes! ngang nhau",
+		}, []string{"minutes: được thông qua theo ý kiến của Chủ tịch, do có 3/6 thành viên tán thành (đúng một nửa)", "minutes! ngang nhau",
 			"protocols: Thông qua: 3/6 thành viên tán thành (đúng một nửa)", "protocols! Đề nghị xác nhận"}},
 		"as many for as against, but fewer than half": {func(s *meetingScript) {
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011222")

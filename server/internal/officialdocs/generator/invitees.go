@@ -21,7 +21,7 @@ type namedGroup struct {
 	people []meeting.PersonID
 }
 
-// officialGroups returns the saved groups that documents print by name, the largest first.
+// officialGroups returns the saved groups that documents print by name.
 func (s MeetingData) officialGroups() (out []namedGroup) {
 	for _, id := range slices.Sorted(maps.Keys(s.Office.Groups)) {
 		if g := s.Office.Groups[id]; g.IsOfficial {
@@ -29,7 +29,31 @@ func (s MeetingData) officialGroups() (out []namedGroup) {
 		}
 	}
 
-	slices.SortStableFunc(out, func(a, b namedGroup) int { return len(b.people) - len(a.people) })
+	return out
+}
+
+// byPrecedence sorts groups by the ranks of their people, so that the Party Committee precedes the Council also if one person leads
+// both. It omits a group that is part of a larger one, or has the same people as an earlier one.
+func (s MeetingData) byPrecedence(groups []namedGroup) (out []namedGroup) {
+	for i, g := range groups {
+		contains := func(other namedGroup) bool {
+			return !slices.ContainsFunc(g.people, func(who meeting.PersonID) bool { return !slices.Contains(other.people, who) })
+		}
+		isLarger := func(other namedGroup) bool { return len(other.people) > len(g.people) && contains(other) }
+		if !slices.ContainsFunc(groups[:i], contains) && !slices.ContainsFunc(groups, isLarger) {
+			out = append(out, g)
+		}
+	}
+
+	ranks := func(g namedGroup) (orders []int) {
+		for _, who := range g.people {
+			orders = append(orders, s.Office.People[who].Order)
+		}
+		slices.SortFunc(orders, text.ComparePrecedence)
+		return orders
+	}
+
+	slices.SortStableFunc(out, func(a, b namedGroup) int { return slices.CompareFunc(ranks(a), ranks(b), text.ComparePrecedence) })
 	return out
 }
 
@@ -54,8 +78,7 @@ func (s MeetingData) membersOf(b org.Body) namedGroup {
 	return out
 }
 
-// invitedGroups returns the groups that may stand for invitees, in the order in which they are tried: the meeting's body, the Council
-// or the Committee, and the official groups.
+// invitedGroups returns the groups that may stand for invitees: the meeting's body, the Council or the Committee, and the official groups.
 func (s MeetingData) invitedGroups() []namedGroup {
 	out := []namedGroup{s.membersOf(s.Office.Org.Bodies[s.Meeting.Body])}
 	for _, b := range s.Office.Org.SortedBodies() {
@@ -128,27 +151,33 @@ func (s MeetingData) inviteeEntries(people, hosts []record.Person) []listEntry {
 		isInvited[p.Person] = true
 	}
 
-	groups := slices.DeleteFunc(s.invitedGroups(), func(g namedGroup) bool {
+	groups := s.byPrecedence(slices.DeleteFunc(s.invitedGroups(), func(g namedGroup) bool {
 		return slices.ContainsFunc(g.people, func(id meeting.PersonID) bool { return !isInvited[id] })
-	})
+	}))
 
 	var out []listEntry
 	for _, p := range people {
-		entry := listEntry{"person " + string(p.Person), s.capitalizedNameWithHonorific(p)}
-		if at := slices.IndexFunc(groups, func(g namedGroup) bool { return slices.Contains(g.people, p.Person) }); at >= 0 {
-			entry = groups[at].listEntry
+		own := groupsOf(p, groups)
+		if len(own) == 0 {
+			out = append(out, listEntry{"person " + string(p.Person), s.capitalizedNameWithHonorific(p)})
 		}
 
-		switch {
-		case slices.Contains(out, entry):
-		case entry.id == "body "+string(s.Meeting.Body):
-			out = slices.Insert(out, 0, entry)
-		default:
-			out = append(out, entry)
+		for _, g := range own {
+			switch {
+			case slices.Contains(out, g.listEntry):
+			case g.id == "body "+string(s.Meeting.Body):
+				out = slices.Insert(out, 0, g.listEntry)
+			default:
+				out = append(out, g.listEntry)
+			}
 		}
 	}
 
 	return out
+}
+
+func groupsOf(p record.Person, groups []namedGroup) []namedGroup {
+	return slices.DeleteFunc(slices.Clone(groups), func(g namedGroup) bool { return !slices.Contains(g.people, p.Person) })
 }
 
 // preparationText says who prepares an item, and by when. It is "" if that is not recorded.

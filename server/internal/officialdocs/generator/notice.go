@@ -42,10 +42,14 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	return s.issue(official.Notice, out, time.Time{}), nil
 }
 
+var nounsOfVerbs = map[string]string{
+	"họp ": "cuộc ", "giao ban ": "cuộc họp ", "làm việc ": "buổi ", "đối thoại ": "buổi ", "tiếp ": "buổi ",
+}
+
 // titleAsNoun returns a meeting's title for use within a sentence. Many titles begin with a verb, as "Họp giao ban" does.
 func titleAsNoun(title string) string {
 	title = text.LowerFirst(title)
-	for verb, noun := range map[string]string{"họp ": "cuộc ", "giao ban ": "cuộc họp ", "làm việc ": "buổi "} {
+	for verb, noun := range nounsOfVerbs {
 		if strings.HasPrefix(title, verb) {
 			return noun + title
 		}

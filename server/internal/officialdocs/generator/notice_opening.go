@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/officialdocs/record"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
 )
 
@@ -83,26 +84,23 @@ func (s MeetingData) noticeAttendanceText(sitting record.Sitting) string {
 // guestsText lists, by rank, the groups and units that attended. A guest who has neither is given by position, and the remaining guests
 // are counted. It names no person.
 func (s MeetingData) guestsText(sitting record.Sitting) string {
-	var names, entries []string
+	var entries []string
 	others := sitting.Unnamed
-	followsDelegation := false
 	for _, p := range s.guestsInNotice(sitting) {
-		delegation, isComplete := s.delegationOf(p, sitting)
-		name := cmp.Or(delegation, p.FullPosition())
-		if isListed := slices.Contains(names, name); isListed && delegation != "" {
-			continue
-		} else if isListed || name == "" {
-			others++
-			continue
+		delegations := s.delegationsOf(p, sitting)
+		for _, name := range delegations {
+			if !slices.Contains(entries, name) {
+				entries = append(entries, name)
+			}
 		}
 
-		names = append(names, name)
-		isDelegation := delegation != "" && !isComplete
-		if isDelegation && !followsDelegation {
-			name = "đại diện " + name
+		switch position := p.FullPosition(); {
+		case len(delegations) > 0:
+		case position == "" || slices.Contains(entries, position):
+			others++
+		default:
+			entries = append(entries, position)
 		}
-		entries = append(entries, name)
-		followsDelegation = isDelegation
 	}
 
 	list := strings.Join(entries, "; ")
@@ -131,15 +129,24 @@ func (s MeetingData) guestsInNotice(sitting record.Sitting) (out []record.Person
 	return out
 }
 
-// delegationOf returns the official group, or else the unit, for which a guest attended a sitting. It is "" if there is neither.
-// isComplete is true for a group of which everybody attended.
-func (s MeetingData) delegationOf(p record.Person, sitting record.Sitting) (name string, isComplete bool) {
-	for _, g := range s.officialGroups() {
-		if slices.Contains(g.people, p.Person) {
-			return g.text, !slices.ContainsFunc(g.people, func(who meeting.PersonID) bool { return !sitting.Attendee(who).Attended })
+// delegationsOf names the official groups, or else the unit, for which a guest attended a sitting. Only a group of which everybody
+// attended has no "đại diện". The head of one hamlet does not represent the others.
+func (s MeetingData) delegationsOf(p record.Person, sitting record.Sitting) (out []string) {
+	for _, g := range groupsOf(p, s.byPrecedence(s.officialGroups())) {
+		attending := slices.DeleteFunc(slices.Clone(g.people), func(who meeting.PersonID) bool { return !sitting.Attendee(who).Attended })
+		switch {
+		case len(attending) == len(g.people):
+			out = append(out, g.text)
+		case len(attending) > 1 || p.Sector != roster.HamletSector:
+			out = append(out, "đại diện "+g.text)
 		}
 	}
-	return s.unitOf(p), false
+
+	if unit := s.unitOf(p); len(out) == 0 && unit != "" {
+		return []string{"đại diện " + unit}
+	}
+
+	return out
 }
 
 // unitOf returns the unit for which a person speaks, or "" if that is the body's own.
@@ -208,7 +215,7 @@ func joinWithAnd(parts []string) string {
 }
 
 // agendaVerbs matches the words with which an item's title says what the meeting is to do with its subject.
-var agendaVerbs = regexp.MustCompile(`^((nghe|xem xét|thảo luận|(cho|xin|lấy|góp) ý kiến|thông qua)(,| và)? )*(về |đối với )?`)
+var agendaVerbs = regexp.MustCompile(`^((nghe|xem xét|thảo luận|(cho|xin|lấy|góp) ý kiến|thông qua)(,| và)? )*((tờ trình )?về |đối với )?`)
 
 // aboutTitle returns a title in the form of a notice's heading: "Về kế hoạch …".
 func aboutTitle(title string) string {

@@ -59,6 +59,7 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 		{fmt.Sprint(s.terms("Đại biểu mời: "), len(lists.guests)), lists.guests},
 		{fmt.Sprint(s.terms("Đại biểu mời dự nội dung có liên quan: "), len(lists.itemGuests)), lists.itemGuests},
 		{fmt.Sprint(othersTitle, len(lists.others)), lists.others},
+		{fmt.Sprint("Vắng mặt: ", len(lists.absentOthers)), lists.absentOthers},
 	} {
 		for n, line := range list.entries {
 			if n == 0 {
@@ -113,7 +114,7 @@ func (s MeetingData) attendanceAsCount(sitting record.Sitting) []decree30.Block 
 
 // attendeeLists holds the lists of people in the minutes of a sitting. A meeting without members lists its guests among the others.
 type attendeeLists struct {
-	members, absent, standIns, guests, itemGuests, others []listEntry
+	members, absent, standIns, guests, itemGuests, others, absentOthers []listEntry
 	// restrictedGuests counts those whom only the minutes of their items name.
 	restrictedGuests int
 }
@@ -129,12 +130,14 @@ func (s MeetingData) attendeeLists(sitting record.Sitting) (out attendeeLists) {
 			line.text += " (" + strings.Join(notes, "; ") + ")"
 		}
 
-		isAbsentNonMember := !a.Member && !a.Attended
-		if !inAudience(a.Participant) || isAbsentNonMember {
+		isAbsenceStated := a.Member || (sitting.MemberCount == 0 && !a.Unrecorded && !isItemGuest(a.Participant))
+		if !inAudience(a.Participant) || (!a.Attended && !isAbsenceStated) {
 			continue
 		}
 
 		switch {
+		case !a.Attended && !a.Member:
+			out.absentOthers = append(out.absentOthers, line)
 		case !a.Attended:
 			out.absent = append(out.absent, line)
 		case a.Member:

@@ -376,9 +376,9 @@ func (s MeetingData) ruleSourceText(r poll.Result) string {
 // isPublicVote reports whether all who attend a meeting without a body or members could vote, as the residents of a hamlet do.
 func (s MeetingData) isPublicVote(r poll.Result) bool { return s.Meeting.Body == "" && r.Members == 0 }
 
-// majorityClause is poll.Result.MajorityClause for a vote that stands and is not an election, and otherwise "".
+// majorityClause is poll.Result.MajorityClause for an announced vote that stands and is not an election, and otherwise "".
 func (s MeetingData) majorityClause(v meeting.Voting, r poll.Result) string {
-	if v.State == meeting.Annulled || v.Plan.Kind == meeting.Election {
+	if v.State != meeting.Announced || v.Plan.Kind == meeting.Election {
 		return ""
 	}
 	return r.MajorityClause(v.Plan.Poll).Render(s.translate)

@@ -67,9 +67,8 @@ func (m *randomMeeting) checkVoteDocuments() {
 			inMinutes := plainText(decree30.Document{Body: data.voteBlocks(v)})
 
 			verdict := vote.resultSentence(v.Result)
-			inMinutes = strings.Replace(inMinutes, "Nội dung được thông qua với ", "Thông qua: ", 1)
-			if m := failedInSentence.FindStringSubmatch(inMinutes); m != nil && strings.HasPrefix(verdict, "Không thông qua: "+m[1]) {
-				inMinutes += verdict // it also has the number that was needed
+			if m := verdictInSentence.FindStringSubmatch(inMinutes); m != nil && strings.HasPrefix(verdict, capitalize(m[1]+"thông qua: "+m[2])) {
+				inMinutes += verdict // the same outcome and figures, in the protocol's words
 			}
 			inMinutes = presentInSentence.ReplaceAllString(inMinutes, "khi biểu quyết $1, tổng số thành viên $2")
 			inMinutes = againstInSentence.ReplaceAllString(inMinutes, "$2 $1")
@@ -129,4 +128,4 @@ func signingSecretary(data MeetingData, sitting int) string {
 	return left.Name
 }
 
-var failedInSentence = regexp.MustCompile(`Nội dung không được thông qua do chỉ có (\d+/\d+ [^,]+), chưa đạt`)
+var verdictInSentence = regexp.MustCompile(`Nội dung (không |)được thông qua \D+(\d+/\d+ [^,(]+)`)
