@@ -1,6 +1,7 @@
 package officetest
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -731,5 +732,105 @@ func TestMeetingWithoutMembersSaysWhoCameAndWhoDidNot(t *testing.T) { // [O33]
 		if !strings.Contains(text, want) || strings.Contains(text, "các thôn") || strings.Contains(text, "thôn Ca") {
 			t.Fatalf("want %q, and nobody of whom nothing is recorded:\n%s", want, text)
 		}
+	}
+}
+
+// proposed matches what the form ticks at first, of the holdings that can pass on a day.
+func (c *commune) proposed(firstDay org.Date) func(roster.Holding) bool {
+	return func(h roster.Holding) bool {
+		return !h.IsFurtherOffice && (firstDay <= c.today() || roster.IsTerm(h.ID()))
+	}
+}
+
+func TestDeputyIsPromotedAndReplaced(t *testing.T) { // [U18]
+	for _, daysAhead := range []int{0, 3} {
+		for _, first := range []int{0, 1} {
+			t.Run(fmt.Sprintf("%d days ahead, beginning with %d", daysAhead, first), func(t *testing.T) {
+				c := newCommune(t)
+				c.hire("new", "Đỗ Văn Mới", "Chuyên viên")
+				c.call("m", 9)
+				c.wait(1)
+
+				steps := []roster.HandOver{fromTo(chair, deputy), fromTo(deputy, "new")}
+				steps[1].Leaves = false
+				for i := range steps {
+					step := steps[(first+i)%2]
+					step.FirstDay = c.today().AddDays(daysAhead)
+					c.handOver(step, func(h roster.Holding) bool { return roster.IsTerm(h.ID()) && c.proposed(step.FirstDay)(h) })
+				}
+
+				people := c.meeting("m").People
+				if p := people[deputy]; !p.Chairman || p.Position != "Chủ tịch" {
+					t.Errorf("the former deputy is %+v", p)
+				}
+				if p := people["new"]; !p.Member || p.Chairman || p.Position != "Phó Chủ tịch" {
+					t.Errorf("the new deputy is %+v", p)
+				}
+				if room := c.roster(); (room.People[deputy].Order == room.People[chair].Order) != (daysAhead == 0) {
+					t.Errorf("her rank is %d", room.People[deputy].Order)
+				}
+			})
+		}
+	}
+}
+
+func TestEachVacantSeatIsHandedOver(t *testing.T) { // [U18]
+	c := newCommune(t)
+	c.endTerms(police, c.today())
+	c.endTerms(military, c.today())
+	c.wait(1)
+
+	for _, from := range []meeting.PersonID{police, military} {
+		c.hire("after-"+from, "Người mới", "Chuyên viên")
+		c.handOver(fromTo(from, "after-"+from), c.proposed(c.today()))
+	}
+	if got := c.roster().MembersOn(official.CommitteeBody, c.today()); len(got) != len(members) {
+		t.Errorf("members: %+v", got)
+	}
+}
+
+func TestScheduledHandoverIsNotMovedHalfway(t *testing.T) { // [U18]
+	c := newCommune(t)
+	cmd := fromTo(chair, deputy)
+	cmd.FirstDay = c.today().AddDays(5)
+	c.handOver(cmd, c.proposed(cmd.FirstDay))
+
+	for _, days := range []int{0, 9} {
+		other := cmd
+		other.FirstDay = c.today().AddDays(days)
+		_, err := c.Services().Registry.Handovers().HandOver(t.Context(), roster.Actor{Person: secretary}, other)
+		c.refused("other_last_day", err)
+	}
+
+	c.wait(5)
+	c.handOver(cmd, everything)
+	if room := c.roster(); room.People[deputy].Order != room.People[chair].Order {
+		t.Error("the rank has not passed with the rest")
+	}
+}
+
+func TestUnitAdministratorNeitherDismissesNorRestores(t *testing.T) { // [U16]
+	c := newCommune(t)
+	c.change(roster.ChangeOrg{Change: org.Change{Units: []org.Unit{{ID: "clerks", Name: "Tổ văn thư", Admins: []org.PersonID{guest}}}}})
+	plain := roster.Person{ID: "plain", Name: "Lý Văn Tin", Position: "Chuyên viên", Unit: "Tổ văn thư"}
+	protected := plain.WithRoles(roster.Secretary)
+	protected.ID = "protected"
+	c.change(roster.SetPerson{Person: plain})
+	c.change(roster.SetPerson{Person: protected})
+	c.wait(3)
+
+	setLastDay := func(who meeting.PersonID, last org.Date) error {
+		old := c.roster().Org.PositionsOf(who)
+		change := org.Change{RemovedPositions: old, Positions: slices.Clone(old)}
+		change.Positions[0].Until = last
+		return c.Services().Registry.Roster().Do(t.Context(), roster.Actor{Person: guest}, roster.ChangeOrg{Change: change})
+	}
+
+	if setLastDay("protected", c.today().AddDays(1)) == nil {
+		t.Error("he has ended a secretary's service")
+	}
+	c.must(setLastDay("plain", c.today().AddDays(-1)))
+	if setLastDay("plain", "") == nil {
+		t.Error("he has brought back somebody who had left")
 	}
 }

@@ -156,6 +156,10 @@ func (s State) withinTerm(p Participant, room roster.State, day org.Date) Partic
 	standing := room.StandingOn(p.Person, day)
 	hasLeft := standing.HasLeft && !room.People[p.Person].IsOutsider() && !p.HasRole(Projector)
 	p.Lapsed.HasLeft = hasLeft
+	if hasLeft {
+		p.StandInFor = ""
+	}
+
 	if p.IsGuest() || p.HasRole(Projector) || !(standing.HasLeft || (p.Member && standing.IsOutOfTerm(s.Body))) {
 		return p
 	}

@@ -52,14 +52,13 @@ func replaceChangedWords(title, oldName, name string) string {
 		return title
 	}
 
-	for _, n := range []int{len(old), 1} {
+	for _, n := range []int{len(old), len(levelOf(old))} {
 		replacement := next
 		if n < len(old) {
-			isLevel := func(name []string) bool { return slices.Contains([]string{"xã", "phường", "tỉnh"}, name[0]) }
-			if !isLevel(old) || !isLevel(next) {
-				break
-			}
-			replacement = next[:1]
+			replacement = levelOf(next)
+		}
+		if n == 0 || len(replacement) == 0 {
+			break
 		}
 
 		for at := 0; at+n <= len(words); at++ {
@@ -71,4 +70,14 @@ func replaceChangedWords(title, oldName, name string) string {
 	}
 
 	return title
+}
+
+// levelOf returns the first words of a name if they are the level of a place, and otherwise nil.
+func levelOf(name []string) []string {
+	for _, level := range [][]string{{"xã"}, {"phường"}, {"tỉnh"}, {"thành", "phố"}, {"đặc", "khu"}} {
+		if len(name) >= len(level) && slices.Equal(name[:len(level)], level) {
+			return level
+		}
+	}
+	return nil
 }

@@ -56,7 +56,7 @@ type Holding struct {
 	// Role is set for HoldsMembership.
 	Role org.Role `json:"role,omitempty"`
 	// IsFurtherOffice marks a position other than the person's post in the office, and a seat in a body other than the Committee.
-	// Such an office seldom passes to the same successor.
+	// It also marks the offices that a person has just been given, or has given up earlier. These seldom pass to the same successor.
 	IsFurtherOffice bool `json:"is_further_office,omitempty"`
 	// Day is the day of a meeting, the due date of a task, or the last day of a term. It may be empty.
 	Day org.Date `json:"day,omitempty"`
@@ -111,8 +111,8 @@ type handover struct {
 	events []Event
 }
 
-// Holdings lists what a person or a unit holds in the roster on a day or later. For a person who has left, it also lists the terms of
-// their last day that nobody has succeeded to.
+// Holdings lists what a person or a unit holds in the roster on a day or later. It also lists the terms that ended when a person
+// left or succeeded somebody. A term with an end is listed only while its place is vacant.
 func (s State) Holdings(of Holder, day org.Date) (out []Holding) {
 	for _, h := range s.holdings(of, day) {
 		out = append(out, h.Holding)
@@ -127,13 +127,14 @@ func (s State) holdings(of Holder, day org.Date) (out []holding) {
 		add(Holding{Kind: HoldsRole, Key: string(role), Title: string(role)}, func(h *handover) { h.passRole(role) })
 	}
 
-	day = cmp.Or(s.StandingOn(of.Person, day).LastDay, day)
+	days := s.termDays(of.Person, day)
 	for _, p := range s.Org.Positions {
 		isOfHolder := p.Person == of.Person || (of.Unit != "" && p.Unit == of.Unit && !s.RemovedPersonIDs[p.Person])
-		if isOfHolder && !p.EndedBefore(day) && !s.hasSuccessor(p) {
+		if isOfHolder && days.lists(p.Period) && (of.Unit != "" || s.isVacantAfter(p)) {
 			x := s.holdingOfPosition(of, p)
-			x.IsFurtherOffice = of.Person != "" && p != s.postInOffice(of.Person, day)
-			add(x, func(h *handover) { h.passPosition(p, of.Person != "" && !x.IsFurtherOffice) })
+			x.IsFurtherOffice = of.Person != "" && p != s.postInOffice(of.Person, days.proposed)
+			isPost := of.Person != "" && p == s.postInOffice(of.Person, cmp.Or(p.Until, max(p.From, day)))
+			add(x, func(h *handover) { h.passPosition(p, isPost) })
 		}
 	}
 
@@ -148,7 +149,7 @@ func (s State) holdings(of Holder, day org.Date) (out []holding) {
 	}
 
 	for _, b := range s.Org.SortedBodies() {
-		out = append(out, holdingsInBody(b, of, day)...)
+		out = append(out, holdingsInBody(b, of, days)...)
 	}
 
 	for _, id := range slices.Sorted(maps.Keys(s.Groups)) {
@@ -160,11 +161,70 @@ func (s State) holdings(of Holder, day org.Date) (out []holding) {
 	return out
 }
 
-// hasSuccessor reports whether a position has an end, after which its title is given to somebody in the same unit.
-func (s State) hasSuccessor(p org.Position) bool {
-	return p.Until != "" && slices.ContainsFunc(s.Org.Positions, func(q org.Position) bool {
-		return q.Title == p.Title && q.Unit == p.Unit && q.From > p.Until && q.Person != p.Person
-	})
+// termDays says which of a person's terms a handover is about.
+type termDays struct {
+	// current is today, or the last day of a person who has left. previous is the day before they last succeeded somebody, or empty.
+	current, previous org.Date
+	// proposed is the day whose terms are proposed: previous if that succession is today or later, as after a promotion.
+	proposed org.Date
+}
+
+func (s State) termDays(who PersonID, today org.Date) termDays {
+	out := termDays{current: cmp.Or(s.StandingOn(who, today).LastDay, today)}
+	out.proposed = out.current
+
+	for _, p := range s.Org.PositionsOf(who) {
+		isPredecessors := func(q org.Position) bool {
+			return q.Person != who && q.Title == p.Title && q.Unit == p.Unit && q.Until != "" && q.Until.AddDays(1) == p.From
+		}
+		if slices.ContainsFunc(s.Org.Positions, isPredecessors) {
+			out.previous = max(out.previous, p.From.AddDays(-1))
+		}
+	}
+
+	if out.current == today && out.previous >= today.AddDays(-1) && len(s.Org.PositionsOn(who, out.previous)) > 0 {
+		out.proposed = out.previous
+	}
+	return out
+}
+
+func (d termDays) lists(term org.Period) bool {
+	return !term.EndedBefore(d.current) || term.Until == d.previous
+}
+
+// isVacant reports whether a term has no end, or fewer of the terms of its kind go on after its end than are held on its last day.
+func isVacant(term org.Period, ofSameKind []org.Period) bool {
+	lacking := 0
+	for _, other := range ofSameKind {
+		if other.Contains(term.Until) {
+			lacking++
+		}
+		if !other.EndedBefore(term.Until.AddDays(1)) {
+			lacking--
+		}
+	}
+
+	return term.Until == "" || lacking > 0
+}
+
+func (s State) isVacantAfter(p org.Position) bool {
+	var terms []org.Period
+	for _, q := range s.Org.Positions {
+		if q.Title == p.Title && q.Unit == p.Unit {
+			terms = append(terms, q.Period)
+		}
+	}
+	return isVacant(p.Period, terms)
+}
+
+func isSeatVacantAfter(b org.Body, m org.Membership) bool {
+	var terms []org.Period
+	for _, x := range b.Members {
+		if x.Role == m.Role {
+			terms = append(terms, x.Period)
+		}
+	}
+	return isVacant(m.Period, terms)
 }
 
 // postInOffice returns the position in which a person works for the office on a day, or the zero Position. It need not be the one that is
@@ -202,7 +262,7 @@ func (s State) holdingOfPosition(of Holder, p org.Position) Holding {
 	return out
 }
 
-func holdingsInBody(b org.Body, of Holder, day org.Date) (out []holding) {
+func holdingsInBody(b org.Body, of Holder, days termDays) (out []holding) {
 	add := func(h Holding, edit func(*handover, *org.Body)) {
 		h.Key = string(b.ID) + h.Key
 		h.Title = b.Name
@@ -212,11 +272,9 @@ func holdingsInBody(b org.Body, of Holder, day org.Date) (out []holding) {
 	}
 
 	for _, m := range b.Members {
-		isSuccessor := func(x org.Membership) bool {
-			return m.Until != "" && x.From > m.Until && x.Role == m.Role && x.Person != m.Person
-		}
-		if m.Person == of.Person && !m.EndedBefore(day) && !slices.ContainsFunc(b.Members, isSuccessor) {
-			x := Holding{Kind: HoldsMembership, Key: "/" + string(m.From), Role: m.Role, Day: m.Until, IsFurtherOffice: !b.IssuesForOtherMeetings}
+		if m.Person == of.Person && days.lists(m.Period) && isSeatVacantAfter(b, m) {
+			x := Holding{Kind: HoldsMembership, Key: "/" + string(m.From), Role: m.Role, Day: m.Until}
+			x.IsFurtherOffice = !b.IssuesForOtherMeetings || !m.Contains(days.proposed)
 			add(x, func(h *handover, b *org.Body) { h.passMembership(b, m) })
 		}
 	}
@@ -242,8 +300,19 @@ func (x Holder) issues(i org.Issuing) bool {
 
 func (x Holder) isRecipient(r org.Recipient) bool { return x == Holder{Person: r.Person, Unit: r.Unit} }
 
-// CheckHandOver returns the *Refusal that Decide gives a command before it looks at the holdings, or nil.
-func (s State) CheckHandOver(a Actor, c HandOver) error {
+// movesScheduledEnd reports whether a handover would give a person another last day than one that others' terms already follow, or a later
+// one than was entered. Those terms would not move with it.
+func (s State) movesScheduledEnd(c HandOver, today org.Date) bool {
+	last := cmp.Or(c.FirstDay, today).AddDays(-1)
+	isScheduled := func(day org.Date) bool { return day >= today && day != last }
+	isSucceeded := func(p org.Position) bool { return isScheduled(p.Until) && !s.isVacantAfter(p) }
+
+	until := s.People[c.From.Person].Until
+	isPostponed := isScheduled(until) && last > until
+	return c.Leaves && (isPostponed || (isScheduled(until) && slices.ContainsFunc(s.Org.PositionsOf(c.From.Person), isSucceeded)))
+}
+
+func (s State) checkHandOver(a Actor, c HandOver) error {
 	day := cmp.Or(c.FirstDay, a.Today)
 	needsSuccessor := len(c.Holdings) > 0 || c.To != Holder{}
 	successor := s.Org.Units[c.To.Unit]
@@ -261,6 +330,8 @@ func (s State) CheckHandOver(a Actor, c HandOver) error {
 		return &Refusal{"invalid", "first_day"}
 	case !s.IsHolder(c.From):
 		return &Refusal{"not_found", "from"}
+	case s.movesScheduledEnd(c, a.Today):
+		return &Refusal{"other_last_day", "first_day"}
 	case !needsSuccessor:
 		return nil
 	case c.To == c.From || !s.IsHolder(c.To) || (c.From.Unit == "") != (c.To.Unit == ""):
@@ -269,8 +340,6 @@ func (s State) CheckHandOver(a Actor, c HandOver) error {
 		return &Refusal{"not_found", "to"}
 	case gainsUnit, c.To.Person != "" && c.To.Person == a.Person:
 		return &Refusal{"handover_to_self", "to"}
-	case c.To.Person != "" && !s.StandingOn(c.To.Person, max(day, a.Today)).MayTakeWork():
-		return &Refusal{"out_of_office", "to"}
 	}
 
 	return nil
@@ -288,7 +357,7 @@ func (s State) IsHolder(x Holder) bool {
 }
 
 func (c HandOver) decide(s State, a Actor) ([]Event, error) {
-	if err := s.CheckHandOver(a, c); err != nil {
+	if err := s.checkHandOver(a, c); err != nil {
 		return nil, err
 	}
 
@@ -301,6 +370,14 @@ func (c HandOver) decide(s State, a Actor) ([]Event, error) {
 	}
 	if c.Leaves {
 		h.leave()
+	}
+
+	// A successor who has just handed over their own post is in office again only with the new one.
+	if c.To.Person != "" && !h.StandingOn(c.To.Person, max(c.FirstDay, a.Today)).MayTakeWork() {
+		return nil, &Refusal{"out_of_office", "to"}
+	}
+	if c.To.Person != "" && c.FirstDay <= a.Today {
+		h.passRank()
 	}
 
 	if s.isLastAdmin(s.People[c.From.Person]) && !h.hasLastingAdmin("") {
@@ -339,11 +416,11 @@ func (h *handover) endPosition(p org.Position) {
 	}
 }
 
-// passPosition also passes the place in the order of precedence, if p is a person's post in the office and that place is higher.
+// passPosition also ends the successor's own post, if p is a person's post in the office.
 func (h *handover) passPosition(p org.Position, isPost bool) {
 	h.endPosition(p)
 	if isPost {
-		h.takePlaceOfPredecessor(p)
+		h.endOwnPost(p)
 	}
 
 	next := p
@@ -362,15 +439,26 @@ func (h *handover) passPosition(p org.Position, isPost bool) {
 	}
 }
 
-func (h *handover) takePlaceOfPredecessor(p org.Position) {
+func (h *handover) endOwnPost(p org.Position) {
 	own := h.postInOffice(h.To.Person, h.FirstDay)
 	if isSamePost := own.Title == p.Title && own.Unit == p.Unit; own.Person != "" && !isSamePost && !h.KeepsPosition {
 		h.endPosition(own)
 	}
+}
+
+// passRank gives the predecessor's place in the order of precedence, if it is higher, to a successor who has their post from FirstDay.
+// Ranks have no dates, so it must not be called before that day. A predecessor with a new post may have that post's rank already.
+func (h *handover) passRank() {
+	lastDay := h.FirstDay.AddDays(-1)
+	old := h.postInOffice(h.From.Person, cmp.Or(h.StandingOn(h.From.Person, h.FirstDay).LastDay, lastDay))
+	succeeds := slices.ContainsFunc(h.Org.PositionsOf(h.To.Person), func(p org.Position) bool {
+		return p.From == h.FirstDay && p.Title == old.Title && p.Unit == old.Unit
+	})
+	hasNewPost := h.postInOffice(h.From.Person, h.FirstDay).From == h.FirstDay
 
 	from := h.People[h.From.Person]
 	to := h.People[h.To.Person]
-	if text.ComparePrecedence(from.Order, to.Order) < 0 {
+	if succeeds && !hasNewPost && text.ComparePrecedence(from.Order, to.Order) < 0 {
 		to.Order = from.Order
 		to.Sector = cmp.Or(from.Sector, to.Sector)
 		h.setPerson(to)

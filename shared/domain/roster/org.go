@@ -93,6 +93,8 @@ func (c ChangeOrg) decide(s State, a Actor) ([]Event, error) {
 		return nil, &Refusal{"in_use", "body"}
 	case s.joinsMeetings(a.Person, change):
 		return nil, &Refusal{"own_access", "person"}
+	case !s.mayChangeService(a, change):
+		return nil, ErrAccountProtected
 	}
 
 	if err := s.checkReferences(change); err != nil {
@@ -100,6 +102,23 @@ func (c ChangeOrg) decide(s State, a Actor) ([]Event, error) {
 	}
 
 	return append(s.advanceDay(a.Today, change), OrgChanged{change}), nil
+}
+
+// mayChangeService reports whether an actor may make the changes to people's last days that follow from a change of positions. Leaving
+// ends a person's rights as a lock does, so it needs MayManageAccount. Only an administrator of the room brings back somebody who has left.
+func (s State) mayChangeService(a Actor, c org.Change) bool {
+	const endOfTime = "9999-12-31"
+	if s.ScopeOf(a).Everything {
+		return true
+	}
+
+	next := s
+	next.Org = org.Apply(s.Org, c)
+	return !slices.ContainsFunc(slices.Concat(c.Positions, c.RemovedPositions), func(p org.Position) bool {
+		isChanged := s.StandingOn(p.Person, endOfTime).LastDay != next.StandingOn(p.Person, endOfTime).LastDay
+		comesBack := s.StandingOn(p.Person, a.Today).HasLeft && !next.StandingOn(p.Person, a.Today).HasLeft
+		return comesBack || (isChanged && !s.MayManageAccount(a, p.Person))
+	})
 }
 
 // joinsMeetings reports whether a change would give its sender, an administrator without the role Secretary, a way into

@@ -118,7 +118,9 @@ func (p *page) newSuccessorField() *deskui.IDDropDown[roster.Holder] {
 		}
 	} else {
 		for _, person := range p.view.People() {
-			if person.ID != p.view.Me.Person && room.StandingOn(person.ID, p.view.Me.Today).MayTakeWork() {
+			standing := room.StandingOn(person.ID, p.view.Me.Today)
+			hasJustHandedOver := standing.MaySignIn() && standing.LastDay == p.view.Me.Today.AddDays(-1)
+			if person.ID != p.view.Me.Person && (standing.MayTakeWork() || hasJustHandedOver) {
 				candidates = append(candidates, roster.Holder{Person: person.ID})
 			}
 		}
@@ -290,15 +292,24 @@ func (p *page) confirmation(c roster.HandOver) widget.Confirmation {
 		sentences = append(sentences, i18n.T("handover.confirm_passes", room.NameOf(c.To), len(c.Holdings), from, datefmt.Day(c.FirstDay)))
 	}
 
-	var offices []string
+	var named []string
+	passesPosition := false
 	for _, h := range p.all.Holdings {
-		if c.From.Person != "" && roster.IsTerm(h.ID()) && slices.Contains(c.Holdings, h.ID()) {
-			offices = append(offices, officeName(h))
+		switch {
+		case !slices.Contains(c.Holdings, h.ID()):
+		case h.IsRestricted:
+			named = append(named, title(h)+" ("+i18n.T("handover.group_restricted")+")")
+		case c.From.Person != "" && roster.IsTerm(h.ID()):
+			named = append(named, officeName(h))
+			passesPosition = passesPosition || (h.Kind == roster.HoldsPosition && !h.IsFurtherOffice)
 		}
 	}
 
-	if len(offices) > 0 {
-		sentences = append(sentences, i18n.T("handover.confirm_offices", i18n.Join("; ", offices...)))
+	if len(named) > 0 {
+		sentences = append(sentences, i18n.T("handover.confirm_offices", i18n.Join("; ", slices.Compact(named)...)))
+	}
+	if passesPosition && !c.KeepsPosition {
+		sentences = append(sentences, i18n.T("handover.confirm_own_post"))
 	}
 	if len(c.Holdings) < len(p.chosen) {
 		sentences = append(sentences, i18n.T("handover.confirm_rest_waits"))

@@ -26,11 +26,12 @@ import (
 )
 
 type personModel struct {
-	person   device.PersonRow
-	contact  roster.Contact
-	isLocked bool     // or the account has a last day
-	lastDay  org.Date // of a person who has left
-	homeRoom string   // of a guest from another room
+	scheduledLastDay org.Date // of an account that has not expired yet
+	person           device.PersonRow
+	contact          roster.Contact
+	isLocked         bool     // or the account has a last day
+	lastDay          org.Date // of a person who has left
+	homeRoom         string   // of a guest from another room
 }
 
 // openPerson shows the details and actions of a person on the roster.
@@ -58,12 +59,23 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 	pushPanel(rp, func() (personModel, bool) {
 		v := rp.roster()
 		p, ok := v.Person(id)
+		var scheduled org.Date
+		if p.Person().Kind == roster.KindPerson {
+			scheduled = p.Person().Until
+		}
+
+		hasExpired := scheduled != "" && v.Departed[id] != ""
+		if hasExpired {
+			scheduled = ""
+		}
+
 		return personModel{
-			person:   p,
-			contact:  rp.contactsByPerson[id],
-			isLocked: v.Locked[id] || (p.Person().Kind == roster.KindPerson && p.Person().Until != ""),
-			lastDay:  v.Departed[id],
-			homeRoom: rp.homeRooms[id],
+			scheduledLastDay: scheduled,
+			person:           p,
+			contact:          rp.contactsByPerson[id],
+			isLocked:         v.Locked[id] || hasExpired,
+			lastDay:          v.Departed[id],
+			homeRoom:         rp.homeRooms[id],
 		}, ok
 	}, func(m personModel) fyne.CanvasObject {
 		p := m.person
@@ -86,16 +98,23 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 		edit := widget.NewButton(i18n.T("common.edit"), widget.ButtonFilled, func() { rp.editPerson(p) }).WithIcon(icons.Pencil)
 		return pane.FormLayout(p.Name, rp.host.Back, widget.DialogButtons(edit), failure.Object(),
 			section.Facts("desk.column_position", p.FullPosition(), "emails.mail", m.contact.Mail, "emails.phone", m.contact.Phone),
-			rp.officeActions(m),
+			rp.officeActions(m, onResult(func() {})),
 			section.Heading(i18n.T("accounts.title")), rp.signInActions(m, onResult), section.Row(lock, remove))
 	})
 }
 
 // officeActions shows the last day of a member of the staff who has left, and offers a new name and the handover.
-func (rp *Pages) officeActions(m personModel) fyne.CanvasObject {
+func (rp *Pages) officeActions(m personModel, onResult func(error)) fyne.CanvasObject {
 	out := widget.Column(theme.Gap)
 	if m.lastDay != "" {
 		out.Add(widget.NewText(i18n.T("handover.last_day", datefmt.Day(m.lastDay)), widget.StyleBody))
+	}
+	if m.scheduledLastDay != "" {
+		cancel := func() {
+			rp.host.Send(protocol.LockAccount.With(protocol.AccountLock{}, string(m.person.ID)).Call, onResult)
+		}
+		out.Add(widget.NewText(i18n.T("handover.scheduled", datefmt.Day(m.scheduledLastDay)), widget.StyleBody))
+		out.Add(section.Row(section.Button("handover.cancel_last_day", icons.Undo2, cancel)))
 	}
 
 	buttons := []fyne.CanvasObject{section.Button("renaming.title", icons.Pencil, func() { rp.openRenamingForm(m.person.ID) })}

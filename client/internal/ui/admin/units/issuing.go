@@ -145,11 +145,12 @@ func (up *Pages) listDefaults() section.Listing {
 // setupSigners are the people whom the setup asks for. title matches their position, in lower case without accents.
 var setupSigners = []struct {
 	labelKey string
+	body     org.BodyID // whose Chairman it is
 	title    *regexp.Regexp
 }{
-	{"setup.chairman", regexp.MustCompile(`(^|[,;-] ?)(chu tich|ct) (ubnd|uy ban nhan dan)`)},
-	{"setup.council_chairman", regexp.MustCompile(`(^|[,;-] ?)(chu tich|ct) (hdnd|hoi dong nhan dan)`)},
-	{"setup.head_of_office", regexp.MustCompile(`(^|[,;-] ?)chanh (van phong|vp)`)},
+	{"setup.chairman", official.CommitteeBody, regexp.MustCompile(`(^|[,;-] ?)(chu tich|ct) (ubnd|uy ban nhan dan)`)},
+	{"setup.council_chairman", official.CouncilBody, regexp.MustCompile(`(^|[,;-] ?)(chu tich|ct) (hdnd|hoi dong nhan dan)`)},
+	{"setup.head_of_office", "", regexp.MustCompile(`(^|[,;-] ?)chanh (van phong|vp)`)},
 }
 
 // onlyHolder returns the person with a title, or "" unless there is exactly one. It only fills in a form that a person confirms.
@@ -184,7 +185,14 @@ func (up *Pages) OpenSetup() {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.help"), widget.StyleSecondary), level.Field, place.Field}
 	var signers []*deskui.PersonDropDown
 	for _, signer := range setupSigners {
-		d := deskui.NewPersonDropDown(i18n.T(signer.labelKey), i18n.T("units.not_chosen"), v.People(), onlyHolder(v.People(), signer.title))
+		holder := onlyHolder(v.People(), signer.title)
+		for _, m := range v.Room.MembersOn(signer.body, v.Me.Today) {
+			if m.Role == org.Chairman {
+				holder = m.Person
+			}
+		}
+
+		d := deskui.NewPersonDropDown(i18n.T(signer.labelKey), i18n.T("units.not_chosen"), v.People(), holder)
 		signers = append(signers, d)
 		objects = append(objects, d.Field)
 	}
@@ -205,15 +213,15 @@ func (up *Pages) OpenSetup() {
 
 // presentOffice returns the level and the place that the Committee's letterhead has, or else a commune without a name.
 func presentOffice(s org.State) official.Office {
-	for _, line := range s.Units[s.IssuingBody("").Unit].Letterhead.Name {
-		for _, level := range official.Levels() {
-			if place := withoutLevel(line, level); place != line {
-				return official.Office{Level: level, Place: place}
-			}
+	head := s.Units[s.IssuingBody("").Unit].Letterhead
+	out := official.Office{Level: official.Commune, Place: head.Place}
+	for _, level := range official.Levels() {
+		if slices.ContainsFunc(head.Name, func(line string) bool { return withoutLevel(line, level) != line }) {
+			out.Level = level
 		}
 	}
 
-	return official.Office{Level: official.Commune}
+	return out
 }
 
 // withoutLevel turns "xã Tân Minh" into "Tân Minh", because the proposal adds the level.

@@ -77,7 +77,7 @@ func TestRepeatedSetupWarnsOfReplacedDefaultsAndMissingSigners(t *testing.T) {
 		w.Tap(i18n.T("setup.again"))
 		w.Fill(i18n.T("setup.place"), "Tân Minh")
 		w.Tap(i18n.T("setup.propose"))
-		w.ExpectText(i18n.T("setup.replaces"), i18n.T("setup.council_chairman")+", "+i18n.T("setup.head_of_office"))
+		w.ExpectText(i18n.T("setup.replaces"), "Chưa chọn: "+i18n.T("setup.head_of_office"))
 	})
 }
 
