@@ -32,6 +32,8 @@ type Document struct {
 	Annexes []Annex
 	// TemplateFields are further fields for an office's template, by name. They have no passages.
 	TemplateFields map[string]string
+
+	isSingleSpaced bool // see fit
 }
 
 // Annex is an annex (phụ lục). It begins on a new page, and its pages are numbered by themselves (Decree 30/2020, annex I).

@@ -19,6 +19,7 @@ const (
 
 // DOCX writes the document as an editable Word file.
 func (p Document) DOCX(w io.Writer) error {
+	p, _ = p.fit(false)
 	related := []relationship{
 		{officeRelsNS + "/styles", "styles.xml"},
 		{officeRelsNS + "/settings", "settings.xml"},
@@ -123,8 +124,14 @@ func (p Document) stylesXML() string {
 		return `<w:style w:type="paragraph" w:styleId="` + id + `"><w:name w:val="` + name + `"/><w:basedOn w:val="Normal"/><w:qFormat/>` +
 			`<w:pPr>` + paragraph + `</w:pPr><w:rPr>` + run + `</w:rPr></w:style>`
 	}
+
+	line := lineSpacing
+	if p.isSingleSpaced {
+		line = singleLineSpacing
+	}
+
 	body := fmt.Sprintf(`<w:spacing w:after="%d" w:line="%d" w:lineRule="auto"/><w:ind w:firstLine="%d"/><w:jc w:val="both"/>`,
-		spaceAfterParagraphTwips, lineSpacing, millimetresToTwips(12.7))
+		spaceAfterParagraphTwips, line, millimetresToTwips(12.7))
 	heading := func(id, name string, level int) string {
 		return style(id, name, `<w:keepNext/>`+body+fmt.Sprintf(`<w:outlineLvl w:val="%d"/>`, level), `<w:b/><w:bCs/>`)
 	}
@@ -196,6 +203,7 @@ func sectionXML(numbering string) string {
 const (
 	spaceAfterParagraphTwips = 125
 	lineSpacing              = 267
+	singleLineSpacing        = 240
 	signatureSpaceTwips      = 1474 // 26 mm
 )
 

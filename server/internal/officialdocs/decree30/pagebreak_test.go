@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/typeset"
 	"phonghop/test/prereq"
 )
 
@@ -70,7 +69,7 @@ func TestPDFIsCompactedIfThatSavesTheSignaturePage(t *testing.T) {
 	saved := 0
 	for n := 8; n < 26; n++ {
 		p := documentWithBlocksAfterLines(n, Paragraph("Hết"))
-		usual := p.draw(typeset.Options{BodySize: p.fontSize()}, true)
+		usual := p.draw(true)
 		got := p.layOut(true)
 		if got.Pages() < usual.Pages() {
 			saved++

@@ -33,32 +33,38 @@ func (p Document) PDFForPreview(w io.Writer) (map[string]typeset.Place, error) {
 	return d.Places(), d.Write(w)
 }
 
-// layOut avoids a last page that holds little but the signatures, if the decree's smallest font size and line spacing
-// save that page.
 func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
-	options := typeset.Options{
-		Title:    p.Title,
-		Author:   p.Author,
-		Subject:  strings.Join(p.Subject, " "),
-		Date:     p.Created,
-		BodySize: p.fontSize(),
-		Margins:  [4]float64{marginTop, marginRight, marginBottom, marginLeft},
-	}
-
-	d := p.draw(options, leaveBlanks)
-	if d.SignatureMoved() {
-		options.BodySize = minBodyFontSize
-		options.SingleSpaced = true
-		if compact := p.draw(options, leaveBlanks); compact.Pages() < d.Pages() {
-			return compact
-		}
-	}
-
+	_, d := p.fit(leaveBlanks)
 	return d
 }
 
-func (p Document) draw(options typeset.Options, leaveBlanks bool) *typeset.Doc {
-	d := typeset.New(options)
+// fit avoids a last page that holds little but the signatures, if the decree's smallest font size and line spacing save that page. It
+// returns the document with the format that it has chosen, and its pages.
+func (p Document) fit(leaveBlanks bool) (Document, *typeset.Doc) {
+	d := p.draw(leaveBlanks)
+	if d.SignatureMoved() {
+		compact := p
+		compact.FontSize = minBodyFontSize
+		compact.isSingleSpaced = true
+		if shorter := compact.draw(leaveBlanks); shorter.Pages() < d.Pages() {
+			return compact, shorter
+		}
+	}
+
+	return p, d
+}
+
+func (p Document) draw(leaveBlanks bool) *typeset.Doc {
+	d := typeset.New(typeset.Options{
+		Title:        p.Title,
+		Author:       p.Author,
+		Subject:      strings.Join(p.Subject, " "),
+		Date:         p.Created,
+		BodySize:     p.fontSize(),
+		SingleSpaced: p.isSingleSpaced,
+		Margins:      [4]float64{marginTop, marginRight, marginBottom, marginLeft},
+	})
+
 	head := typeset.Letterhead{
 		Superior:    sanitizeAll(p.Head.Superior),
 		Issuer:      sanitizeAll(p.Head.Issuer),
