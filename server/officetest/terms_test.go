@@ -137,7 +137,8 @@ func TestLateTermsCorrectEverySitting(t *testing.T) { // [U16]
 			}
 
 			reviewed := func() bool {
-				return slices.ContainsFunc(c.meeting("m").Review(c.paper("m", official.Minutes).Ref, c.roster()), func(p meeting.Problem) bool {
+				problems := c.meeting("m").Review(c.paper("m", official.Minutes).Ref, c.roster())
+				return slices.ContainsFunc(problems, func(p meeting.Problem) bool {
 					return p.Kind == meeting.NotMember || p.Kind == meeting.MemberNotListed
 				})
 			}
@@ -708,7 +709,8 @@ func TestMeetingWithoutMembersSaysWhoCameAndWhoDidNot(t *testing.T) { // [O33]
 	c.do("m", secretary, meeting.Create{Description: meeting.Description{Title: "Đối thoại với nhân dân", Starts: c.Now().Add(-time.Hour)}})
 	for _, hamlet := range []string{"An", "Ba", "Ca"} {
 		id := meeting.PersonID(hamlet)
-		c.change(roster.SetPerson{Person: roster.Person{ID: id, Name: hamlet, Position: "Trưởng thôn " + hamlet, Sector: roster.HamletSector}})
+		head := roster.Person{ID: id, Name: hamlet, Position: "Trưởng thôn " + hamlet, Sector: roster.HamletSector}
+		c.change(roster.SetPerson{Person: head})
 		heads.Members = append(heads.Members, roster.GroupMember{Person: id})
 	}
 	c.change(roster.SetGroup{Group: heads})

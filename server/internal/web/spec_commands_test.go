@@ -265,6 +265,7 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"sitting.record":                {personOffice, "published", nil},
 	"item.record":                   {personOffice, "open", nil},
 	"items.order":                   {personOffice, "open", nil},
+	"dissenters.name":               {personOffice, "published", append(pastSittingSteps(), "p-vp EXAMPLE count.record")},
 	"count.record":                  {personOffice, "published", pastSittingSteps()},
 	"consultation.answer 2":         {personOffice, "nothing", consultationSteps[:9]},
 	"attendance.correct":            {personOffice, "open", nil},

@@ -199,9 +199,10 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 	}
 
 	verdict := cmp.Or(s.majoritySentence(v, r), meeting.ConsultationVerdict(r).Render(s.translate))
+	bold := decree30.Text{Runs: []decree30.Run{{Text: verdict + ".", Bold: true}}}
 	out := append(questionBlocks(n, v),
 		paragraphPart("counts", counts+"."),
-		decree30.BlockGroup{ID: "verdict", Blocks: []decree30.Block{decree30.Text{Runs: []decree30.Run{{Text: verdict + ".", Bold: true}}}}})
+		decree30.BlockGroup{ID: "verdict", Blocks: []decree30.Block{bold}})
 
 	return append(out, s.opinionBlocks(v)...)
 }

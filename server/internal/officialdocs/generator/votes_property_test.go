@@ -67,7 +67,8 @@ func (m *randomMeeting) checkVoteDocuments() {
 			inMinutes := plainText(decree30.Document{Body: data.voteBlocks(v)})
 
 			verdict := vote.resultSentence(v.Result)
-			if m := verdictInSentence.FindStringSubmatch(inMinutes); m != nil && strings.HasPrefix(verdict, capitalize(m[1]+"thông qua: "+m[2])) {
+			stated := verdictInSentence.FindStringSubmatch(inMinutes)
+			if stated != nil && strings.HasPrefix(verdict, capitalize(stated[1]+"thông qua: "+stated[2])) {
 				inMinutes += verdict // the same outcome and figures, in the protocol's words
 			}
 			inMinutes = presentInSentence.ReplaceAllString(inMinutes, "khi biểu quyết $1, tổng số thành viên $2")
