@@ -81,6 +81,31 @@ func TestAdministratorIsToldOfWorkThatWaitsForALeaver(t *testing.T) { // [U18]
 	})
 }
 
+func TestLaterDaySchedulesOnlyTheTerms(t *testing.T) { // [U18]
+	apptest.Run(t, func(r *apptest.Room) {
+		prepare(r)
+		w := r.OpenSection("people")
+		openHandover(w)
+
+		firstDay := org.DateOf(r.Now()).AddDays(10)
+		w.Choose(i18n.T("handover.successor"), "Lê Thu Hà")
+		w.Fill(i18n.T("handover.first_day"), datefmt.Day(firstDay))
+		w.Tap(i18n.T("handover.person_leaves"))
+		w.Tap(i18n.T("handover.title"))
+		w.ExpectSnapshot("confirmation")
+		w.Tap(i18n.T("handover.yes"))
+
+		if room := r.Roster(); !room.People[apptest.ViceChair].IsSecretary() || room.People[apptest.Reporter].IsSecretary() {
+			r.T.Error("her role has passed early")
+		}
+
+		w.ExpectText(i18n.T("handover.scheduled", datefmt.Day(firstDay.AddDays(-1))))
+		w.ExpectNoText(i18n.T("accounts.unlock"))
+		w.Tap(i18n.T("handover.cancel_last_day"))
+		apptest.ExpectEqual(r, "the last day", r.Roster().People[apptest.ViceChair].Until, "")
+	})
+}
+
 func TestLayout(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		prepare(r)
