@@ -322,7 +322,7 @@ func (p *page) confirmation(c roster.HandOver) widget.Confirmation {
 		sentences = append(sentences, i18n.T("handover.confirm_leaves", from, datefmt.Day(c.FirstDay.AddDays(-1))))
 	}
 
-	return widget.Confirmation{Title: i18n.T("handover.confirm"), HelpText: i18n.Join(" ", sentences...), YesLabel: i18n.T("handover.yes")}
+	return widget.Confirmation{Title: i18n.T("handover.confirm"), HelpText: i18n.Join("\n", sentences...), YesLabel: i18n.T("handover.yes")}
 }
 
 func officeName(h roster.Holding) string {
