@@ -110,7 +110,7 @@ func keysOnly(keys []string) spec.Table {
 }
 
 func TestSpecTablesOfCodesAndTypes(t *testing.T) { // [F1] [M3]
-	ofRoster := []string{"last_secretary", "own_access", "handover_to_self"}
+	ofRoster := []string{"last_secretary", "own_access", "handover_to_self", "other_last_day"}
 	codes := append(constantValues(t, "../domain/meeting/refusal.go", ""), ofRoster...)
 	for _, file := range []string{"codes.go", "signin.go", "identity.go", "security.go", "signing.go", "official.go", "erasure.go",
 		"units.go", "confidential.go", "integration.go", "documents.go", "../../server/internal/files/document/refusal.go"} {
