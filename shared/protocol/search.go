@@ -42,15 +42,27 @@ type (
 		PageMatch
 	}
 
-	// PageMatch is one occurrence of a search phrase on a page. It has a text snippet of the first matching line, and
-	// one bounding box for each matching line, in the format of TextWord.Box.
+	// Excerpt is the text around a match, in the order of its fields. Match and each MarkedText.Match are the words that were found.
+	Excerpt struct {
+		Before string `json:"before,omitempty"`
+		Match  string `json:"match"`
+		After  string `json:"after,omitempty"`
+		// More is empty unless Fit is text.WordsFit.
+		More []MarkedText `json:"more,omitempty"`
+		Fit  text.Fit     `json:"fit,omitempty"`
+	}
+
+	// MarkedText continues an Excerpt.
+	MarkedText struct {
+		Match string `json:"match"`
+		After string `json:"after,omitempty"`
+	}
+
+	// PageMatch is one occurrence of a query on a page. The excerpt of a phrase is its first line. Boxes has one bounding box for each
+	// run of matching words on a line, in the format of TextWord.Box.
 	PageMatch struct {
-		Before string       `json:"before,omitempty"`
-		Match  string       `json:"match"`
-		After  string       `json:"after,omitempty"`
-		Boxes  [][4]float64 `json:"boxes"`
-		// Near is true for a near miss; see text.Query.
-		Near bool `json:"near,omitempty"`
+		Excerpt
+		Boxes [][4]float64 `json:"boxes"`
 		// Recognized is true if the page's text was read from a scan; see PageText.
 		Recognized bool `json:"recognized,omitempty"`
 	}
@@ -107,38 +119,66 @@ func (p PageText) findInLines(q text.Query, limit int) []PageMatch {
 		}
 	}
 
-	spans := q.Find(words, limit)
-	out := make([]PageMatch, 0, len(spans))
-	for _, s := range spans {
-		out = append(out, p.matchAt(s))
+	matches := q.Find(words, limit)
+	out := make([]PageMatch, 0, len(matches))
+	for _, m := range matches {
+		out = append(out, p.matchAt(words, m))
 	}
 
 	return out
 }
 
-func (p PageText) matchAt(s text.WordRange) (out PageMatch) {
-	out.Near = s.Near
-	out.Recognized = p.Recognized
+func (p PageText) matchAt(words []string, m text.Match) PageMatch {
+	out := PageMatch{Excerpt: excerptOf(words, m), Recognized: p.Recognized}
 	begin := 0 // page-wide index of the line's first word
 	for _, line := range p.Lines {
 		end := begin + len(line.Words)
-		first := max(s.First-begin, 0)
-		last := min(s.Last-begin, len(line.Words)-1)
+		for _, r := range m.Ranges {
+			onLine := text.WordRange{First: max(r.First, begin) - begin, Last: min(r.Last, end-1) - begin}
+			if onLine.First > onLine.Last {
+				continue
+			}
+
+			if len(out.Boxes) == 0 && len(m.Ranges) == 1 {
+				out.Excerpt = excerptOf(words[begin:end], text.Match{Fit: m.Fit, Ranges: []text.WordRange{onLine}})
+			}
+			out.Boxes = append(out.Boxes, line.Words[onLine.First:onLine.Last+1].Box())
+		}
+
 		begin = end
-
-		if first > last {
-			continue
-		}
-
-		if len(out.Boxes) == 0 {
-			out.Before = truncateStart(line.Words[:first].Text(), MaxSnippetContext)
-			out.Match = truncateEnd(line.Words[first:last+1].Text(), 2*MaxSnippetContext)
-			out.After = truncateEnd(line.Words[last+1:].Text(), MaxSnippetContext)
-		}
-
-		out.Boxes = append(out.Boxes, line.Words[first:last+1].Box())
 	}
 
+	return out
+}
+
+// maxGapRunes limits the text between two marked parts of an Excerpt.
+const maxGapRunes = 60
+
+func excerptOf(words []string, m text.Match) Excerpt {
+	join := func(from, to int) string { return strings.Join(words[from:to], " ") }
+
+	var parts []MarkedText
+	for i, r := range m.Ranges {
+		part := MarkedText{Match: truncateEnd(join(r.First, r.Last+1), 2*MaxSnippetContext)}
+		if i+1 < len(m.Ranges) {
+			part.After = truncateEnd(join(r.Last+1, m.Ranges[i+1].First), maxGapRunes)
+		} else {
+			part.After = truncateEnd(join(r.Last+1, min(len(words), r.Last+1+MaxSnippetContext)), MaxSnippetContext)
+		}
+		parts = append(parts, part)
+	}
+
+	first := m.Ranges[0].First
+	before := truncateStart(join(max(0, first-MaxSnippetContext), first), MaxSnippetContext)
+	return Excerpt{Before: before, Match: parts[0].Match, After: parts[0].After, More: append([]MarkedText(nil), parts[1:]...), Fit: m.Fit}
+}
+
+// Parts returns the texts in order. Those with an odd index are marked.
+func (e Excerpt) Parts() []string {
+	out := []string{e.Before, e.Match, e.After}
+	for _, part := range e.More {
+		out = append(out, part.Match, part.After)
+	}
 	return out
 }
 

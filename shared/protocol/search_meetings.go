@@ -6,6 +6,7 @@ import (
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/text"
 )
 
@@ -50,8 +51,7 @@ type (
 		Meeting MeetingSummary `json:"meeting"`
 		// External means that the caller takes no part in the meeting, and may open only the issued documents in Hits.
 		External bool `json:"external,omitempty"`
-		// Hits holds the first hits in the meeting, exact matches first. Among equally exact hits, those in document pages
-		// come last.
+		// Hits holds the first hits in the meeting, by MeetingHit.Rank. Among equal hits, those in document pages come last.
 		Hits []MeetingHit `json:"hits,omitempty"`
 		// Pages is the number of document pages that contain the phrase.
 		Pages int `json:"pages,omitempty"`
@@ -73,11 +73,9 @@ type (
 		Hash        string        `json:"hash,omitempty"`
 		Version     int           `json:"version,omitempty"`
 		Page        int           `json:"page,omitempty"` // 1-based
-		Before      string        `json:"before,omitempty"`
-		Match       string        `json:"match"`
-		After       string        `json:"after,omitempty"`
-		// Near is true for a near miss; see text.Query.
-		Near bool `json:"near,omitempty"`
+		// Day is the date that an issued document bears, or on which a document of the library was added. Others have their meeting's.
+		Day org.Date `json:"day,omitempty"`
+		Excerpt
 	}
 )
 
@@ -90,27 +88,29 @@ func (h MeetingHit) WithSnippet(content string, q text.Query) (hit MeetingHit, o
 		return h, false
 	}
 
-	at := found[0]
-	h.Before = truncateStart(strings.Join(words[:at.First], " "), MaxSnippetContext)
-	h.Match = truncateEnd(strings.Join(words[at.First:at.Last+1], " "), 2*MaxSnippetContext)
-	h.After = truncateEnd(strings.Join(words[at.Last+1:], " "), MaxSnippetContext)
-	h.Near = at.Near
-
+	h.Excerpt = excerptOf(words, found[0])
 	return h, true
 }
 
-// ExactHitsFirst returns the first limit hits after moving the near misses to the end. It reorders hits in place.
-func ExactHitsFirst(hits []MeetingHit, limit int) []MeetingHit {
-	slices.SortStableFunc(hits, func(a, b MeetingHit) int {
-		switch {
-		case a.Near == b.Near:
-			return 0
-		case a.Near:
-			return 1
-		}
-		return -1
-	})
+// Rank orders search results; smaller values come first. Within a fit, titles precede other text.
+type Rank int
 
+// RankOf returns the rank of a match in a title or in other text.
+func RankOf(fit text.Fit, isInTitle bool) Rank {
+	if isInTitle {
+		return Rank(2 * fit)
+	}
+	return Rank(2*fit + 1)
+}
+
+// Rank returns the hit's rank.
+func (h MeetingHit) Rank() Rank {
+	return RankOf(h.Fit, slices.Contains([]string{HitInMeeting, HitInItem, HitInDocument, HitInOfficial}, h.In))
+}
+
+// BestHits returns the first limit hits by rank. It reorders hits in place.
+func BestHits(hits []MeetingHit, limit int) []MeetingHit {
+	slices.SortStableFunc(hits, func(a, b MeetingHit) int { return int(a.Rank() - b.Rank()) })
 	return hits[:min(len(hits), limit)]
 }
 
@@ -122,5 +122,10 @@ func (h MeetingHit) OfficialRef() meeting.OfficialRef {
 	return meeting.OfficialRef{Type: h.Official, Item: meeting.ItemID(h.Item), Key: h.OfficialKey}
 }
 
-// IsNear reports whether the meeting has only near misses.
-func (m MeetingMatch) IsNear() bool { return len(m.Hits) > 0 && m.Hits[0].Near }
+// Rank returns the rank of the meeting's best hit, or 0 if it has none.
+func (m MeetingMatch) Rank() Rank {
+	if len(m.Hits) == 0 {
+		return 0
+	}
+	return m.Hits[0].Rank()
+}

@@ -56,15 +56,15 @@ func TestFind(t *testing.T) { // [H24]
 		want  []protocol.PageMatch
 	}{
 		{"đầu tư", 9, []protocol.PageMatch{
-			{Before: "Tổng mức", Match: "Đầu tư:", Boxes: [][4]float64{{130, 100, 206, 112}}},
-			{Match: "đầu", Boxes: [][4]float64{{50, 140, 86, 152}, {50, 160, 86, 172}}},
+			{Excerpt: protocol.Excerpt{Before: "Tổng mức", Match: "Đầu tư:"}, Boxes: [][4]float64{{130, 100, 206, 112}}},
+			{Excerpt: protocol.Excerpt{Match: "đầu"}, Boxes: [][4]float64{{50, 140, 86, 152}, {50, 160, 86, 172}}},
 		}},
 		{"dau tu", 2, []protocol.PageMatch{
-			{Before: "Tổng mức", Match: "Đầu tư:", Boxes: [][4]float64{{130, 100, 206, 112}}},
-			{Before: "(công),", Match: "dau tu", After: "khác", Boxes: [][4]float64{{90, 120, 166, 132}}},
+			{Excerpt: protocol.Excerpt{Before: "Tổng mức", Match: "Đầu tư:"}, Boxes: [][4]float64{{130, 100, 206, 112}}},
+			{Excerpt: protocol.Excerpt{Before: "(công),", Match: "dau tu", After: "khác"}, Boxes: [][4]float64{{90, 120, 166, 132}}},
 		}},
 		{"tư công", 9, []protocol.PageMatch{
-			{Before: "Tổng mức Đầu", Match: "tư:", Boxes: [][4]float64{{170, 100, 206, 112}, {50, 120, 86, 132}}},
+			{Excerpt: protocol.Excerpt{Before: "Tổng mức Đầu", Match: "tư:"}, Boxes: [][4]float64{{170, 100, 206, 112}, {50, 120, 86, 132}}},
 		}},
 		{"khác đâu", 9, []protocol.PageMatch{}},
 	} {
@@ -93,5 +93,15 @@ func TestFindTruncatesLongLines(t *testing.T) { // [H24]
 	q, _ = text.ParseQuery("trước")
 	if all := (protocol.PageText{Lines: []protocol.TextLine{textLine(1, words...)}}).Find(q, 7); len(all) != 7 {
 		t.Errorf("%d places", len(all))
+	}
+}
+
+func TestWordsInAnyOrderAreEachMarked(t *testing.T) { // [H24]
+	page := protocol.PageText{Lines: []protocol.TextLine{textLine(100, "Về", "Tết", "năm", "nay"), textLine(120, "có", "kế", "hoạch", "mới")}}
+	q, _ := text.ParseQuery("ke hoach tet")
+
+	found := page.Find(q.UpTo(text.WordsFit), 9)
+	if len(found) != 1 || len(found[0].Boxes) != 2 || strings.Join(found[0].Parts(), "|") != "Về|Tết|năm nay có|kế hoạch|mới" {
+		t.Errorf("found %+v", found)
 	}
 }

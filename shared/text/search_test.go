@@ -74,7 +74,7 @@ func TestQueryFind(t *testing.T) {
 
 		var got []string
 		for _, s := range q.Find(words, 100) {
-			got = append(got, strings.Join(words[s.First:s.Last+1], " "))
+			got = append(got, strings.Join(words[s.Ranges[0].First:s.Ranges[0].Last+1], " "))
 		}
 
 		if g := strings.Join(got, "|"); g != c.want {
@@ -168,7 +168,7 @@ func TestMatchesAgreesWithFind(t *testing.T) {
 		some := rapid.SliceOfN(
 			rapid.SampledFrom([]string{
 				"đầu", "Đầu-tư", "tư", "tu", "dau", "t", "tư,", "–", "đầu1", "1", "01", "250", "1.250", "1250", "1,05",
-				"tƣ",
+				"tƣ", `"`,
 			}),
 			0,
 			9,
@@ -180,7 +180,7 @@ func TestMatchesAgreesWithFind(t *testing.T) {
 			return
 		}
 		if rapid.Bool().Draw(t, "near") {
-			q = q.WithNearMisses()
+			q = q.UpTo(text.WordsFit)
 		}
 
 		page := strings.Join(words, " ")
@@ -189,13 +189,23 @@ func TestMatchesAgreesWithFind(t *testing.T) {
 		}
 	})
 
-	if (text.Query{}).WithNearMisses().Matches(text.SearchableForms("đầu tư")) {
+	if (text.Query{}).UpTo(text.WordsFit).Matches(text.SearchableForms("đầu tư")) {
 		t.Error("nothing is found")
 	}
 }
 
 func TestNearMissesFollowExactMatches(t *testing.T) { // [H24]
-	for _, c := range []struct{ query, page, want string }{ // ~ marks a near miss
+	for _, c := range []struct{ query, page, want string }{ // ~ marks a near miss, and ~~ words in any order
+		{"ke hoach tet", "Kế hoạch tổ chức Tết Nguyên đán", "~~Kế hoạch+Tết"},
+		{"Tết kế hoạch", "Ke hoach to chuc tet", "~~Ke hoach+tet"},
+		{"ke hoach tet", "kế toán, quy hoạch; rồi Tết có kế hoạch riêng", "~~Tết+kế hoạch"},
+		{"ke hoach tet", "Tết: kế hoạch Tết", "kế hoạch Tết"},
+		{"ke hoach tet", "Kế hoạch năm", ""},
+		{"nam nam 2027", "2027 là năm", "~~2027+năm"},
+		{`"ke hoach tet"`, "Kế hoạch tổ chức Tết", ""},
+		{`“ke hoach” tet`, "Tết có kế toán quy hoạch", ""},
+		{`tet "ke hoach`, "Kế hoạch đón Tết", "~~Kế hoạch+Tết"},
+		{"45/TB-VP chợ", "chợ số 45 theo TB-VP", ""},
 		{"ngân sach", "thu ngân sách năm", "~ngân sách"},
 		{"kinh tế", "BC kinh te và kinh tế", "kinh tế|~kinh te"},
 		{"5/2026/QĐ-UBND", "số 05/2026/QĐ-UBND, 15/2026/QĐ-UBND và 5/2026/QĐ-UBND", "5/2026/QĐ-UBND|~05/2026/QĐ-UBND,"},
@@ -214,8 +224,12 @@ func TestNearMissesFollowExactMatches(t *testing.T) { // [H24]
 		q, _ := text.ParseQuery(c.query)
 		words := strings.Fields(c.page)
 		var got []string
-		for _, r := range q.WithNearMisses().Find(words, 100) {
-			got = append(got, map[bool]string{true: "~"}[r.Near]+strings.Join(words[r.First:r.Last+1], " "))
+		for _, m := range q.UpTo(text.WordsFit).Find(words, 100) {
+			var marked []string
+			for _, r := range m.Ranges {
+				marked = append(marked, strings.Join(words[r.First:r.Last+1], " "))
+			}
+			got = append(got, strings.Repeat("~", int(m.Fit))+strings.Join(marked, "+"))
 		}
 		if g := strings.Join(got, "|"); g != c.want {
 			t.Errorf("%q in %q finds %q, want %q", c.query, c.page, g, c.want)

@@ -147,17 +147,11 @@ func (m SearchableMeeting) SearchHitForPage(d ReadableFile, page int) protocol.M
 		return hit
 	}
 
-	doc, _ := m.indexedMeeting.state.Contents[d.Item].Document(d.Document)
-	return protocol.MeetingHit{
-		In:       protocol.HitInPage,
-		Item:     string(d.Item),
-		Number:   m.indexedMeeting.state.ItemNumber(d.Item),
-		Title:    doc.Title,
-		Document: string(d.Document),
-		Version:  d.Version,
-		Hash:     d.Hash,
-		Page:     page,
-	}
+	doc, _ := state.Contents[d.Item].Document(d.Document)
+	version, _ := doc.Version(d.Version)
+	hit := search.PageLocation(state, d.Item, doc, version)
+	hit.Page = page
+	return hit
 }
 
 // indexedMeeting is the search index of a meeting, with the state needed for access checks.

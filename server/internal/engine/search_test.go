@@ -141,13 +141,11 @@ func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 		q := query("chu truong")
 		_ = fx.registry.SearchIndex().Search(context.Background(), "member", engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
 			assertEqual(t, "the place", m.FindText(q, 9), []protocol.MeetingHit{{
-				In:     protocol.HitInConclusion,
-				Item:   "i1",
-				Number: "1",
-				Title:  "Một",
-				Before: "Thống nhất",
-				Match:  "chủ trương.",
-				After:  "Giao Sở Xây dựng hoàn thiện.",
+				In:      protocol.HitInConclusion,
+				Item:    "i1",
+				Number:  "1",
+				Title:   "Một",
+				Excerpt: protocol.Excerpt{Before: "Thống nhất", Match: "chủ trương.", After: "Giao Sở Xây dựng hoàn thiện."},
 			}})
 			return false
 		})

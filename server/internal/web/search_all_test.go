@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"sync"
 	"testing"
@@ -30,13 +31,13 @@ func (d *testDevice) searchAll(query string) (found protocol.MeetingSearchRespon
 	return found
 }
 
-// formatMeetingSearchResults formats search results as "meeting 20: item/page …". ~ marks a near miss.
+// formatMeetingSearchResults formats search results as "meeting 20: item/page …". ~ marks a near miss, and ~~ words in any order.
 func formatMeetingSearchResults(f protocol.MeetingSearchResponse) string {
 	var out []string
 	for _, m := range f.Meetings {
 		one := fmt.Sprintf("%s %d:", m.Meeting.ID, m.Pages)
 		for _, p := range m.Hits {
-			one += fmt.Sprintf(" %s%s/%s/%d", map[bool]string{true: "~"}[p.Near], p.In, p.Item, p.Page)
+			one += fmt.Sprintf(" %s%s/%s/%d", strings.Repeat("~", int(p.Fit)), p.In, p.Item, p.Page)
 		}
 		out = append(out, one)
 	}
@@ -68,6 +69,10 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 		{delegate, "q=report+7", "m1 1: page/open/7"},
 		{delegate, "q=bao+cao", "m1 0: item/open/0 document/open/0"},
 		{delegate, "q=" + url.QueryEscape("báo cao"), "m1 0: ~item/open/0 ~document/open/0"},
+		{delegate, "q=cao+bao", "m1 0: ~~item/open/0 ~~document/open/0"},
+		{delegate, "q=%22cao+bao%22", ""},
+		{delegate, "q=7+report", "m1 1: ~~page/open/7"},
+		{delegate, "q=su+nhan", ""},
 		{delegate, "q=personnel", ""},
 		{delegate, "q=" + url.QueryEscape("nhân sự"), ""},
 		{chair, "q=personnel", "m1 3: page/closed/1 page/closed/2 page/closed/3"},
@@ -83,7 +88,7 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 	}
 
 	got := delegate.searchAll("q=report+7").Meetings[0].Hits[0]
-	if got != (protocol.MeetingHit{
+	if !reflect.DeepEqual(got, protocol.MeetingHit{
 		In:       protocol.HitInPage,
 		Item:     "open",
 		Number:   "1",
@@ -92,7 +97,7 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 		Hash:     open,
 		Version:  1,
 		Page:     7,
-		Match:    "report 7",
+		Excerpt:  protocol.Excerpt{Match: "report 7"},
 	}) {
 		t.Errorf("the place: %+v", got)
 	}
@@ -378,4 +383,31 @@ func TestRecipientDoesNotGetSubjectOfUnissuedCorrection(t *testing.T) { // [H24a
 	wantSubject("Tổng hợp quý", settings.Subject)
 	f.issue(ref, 2)
 	wantSubject(settings.Subject, "Tổng hợp quý")
+}
+
+func TestTitleComesBeforeMoreRecentPages(t *testing.T) { // [H24a]
+	secretary := newSignedInDevice(t, servertest.New(t), servertest.Secretary)
+	create := func(id, title string, daysAgo int) {
+		secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: title, Starts: time.Now().AddDate(0, 0, -daysAgo)}})
+	}
+
+	hash := secretary.upload("a.pdf", servertest.PDF("ke hoach tet", 1)).Hash
+	create("words", "Kế hoạch tổ chức Tết", 0)
+	create("title", "Kế hoạch Tết", 100)
+	for n := range protocol.MaxFoundMeetings + 2 {
+		id := fmt.Sprint("m", n)
+		create(id, "Giao ban", n+1)
+		secretary.runCommand(id, meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
+		secretary.runCommand(id, meeting.AttachDocument{Item: "i", Document: "d", Hash: hash, Name: "a.pdf"})
+	}
+
+	secretary.extractText("i", hash, 1)
+	first := secretary.searchAll("q=ke+hoach+tet")
+	var got []string
+	for _, m := range append(first.Meetings, secretary.searchAll(fmt.Sprint("q=ke+hoach+tet&from=", first.Next)).Meetings...) {
+		got = append(got, m.Meeting.ID)
+	}
+	if want := "title m0 m1 m2 m3 m4 m5 m6 m7 m8 m9 m10 m11 words"; strings.Join(got, " ") != want {
+		t.Errorf("got %v, want %s", got, want)
+	}
 }

@@ -22,8 +22,8 @@ type Author struct {
 	Hash string
 }
 
-// FindOwn returns up to limit matches for the query q in the author's own notes, questions and opinions, exact matches
-// first. It omits the texts on items that the author may no longer see, and the notes on removed, recalled or
+// FindOwn returns up to limit matches for the query q in the author's own notes, questions and opinions, by rank.
+// It omits the texts on items that the author may no longer see, and the notes on removed, recalled or
 // erased documents.
 func (i Index) FindOwn(s meeting.State, author Author, q text.Query, limit int) []protocol.MeetingHit {
 	var entries []entry

@@ -10,6 +10,7 @@ import (
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/search"
 	"phonghop/shared/domain/secretariat"
+	"phonghop/shared/text"
 )
 
 func TestFindOwnReturnsOnlyTheAuthorsTexts(t *testing.T) { // [H24a]
@@ -48,7 +49,7 @@ func TestFindOwnReturnsOnlyTheAuthorsTexts(t *testing.T) { // [H24a]
 		{Layer: meeting.LayerID{Item: "i1", Document: "removed"}, Text: "vốn"},
 	}
 	index := search.New(s)
-	q := mustParseQuery(t, "vốn").WithNearMisses()
+	q := mustParseQuery(t, "vốn").UpTo(text.WordsFit)
 	for _, c := range []struct {
 		author search.Author
 		want   string

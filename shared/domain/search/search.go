@@ -1,4 +1,4 @@
-// Package search finds phrases in a meeting's titles, conclusions and document numbers, in a consultation's questions,
+// Package search finds words in a meeting's titles, conclusions and document numbers, in a consultation's questions,
 // and in a person's own notes, questions and opinions.
 // The server uses it for all stored meetings, and a device for those it has cached.
 package search
@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -78,17 +79,37 @@ func New(s meeting.State) (out Index) {
 		at.In = protocol.HitInConclusion
 		stands, _ := c.Conclusion()
 		add(&out.texts, at, stands.Text)
-		at.In = protocol.HitInDocument
 
 		for _, d := range c.Documents {
-			at.Document = string(d.ID)
-			at.Version = d.LatestVersion().Number
-			at.Title = d.Title
-			add(&out.texts, at, d.Title)
+			add(&out.texts, documentLocation(s, id, numbers[id], d, d.LatestVersion()), d.Title)
 		}
 	}
 
 	out.textsByAuthor = textsByAuthor(s)
+	return out
+}
+
+// PageLocation returns a hit, without a page or a snippet, in a version of an item's document.
+func PageLocation(s meeting.State, item meeting.ItemID, d meeting.Document, v meeting.Version) protocol.MeetingHit {
+	out := documentLocation(s, item, s.ItemNumber(item), d, v)
+	out.In = protocol.HitInPage
+	out.Hash = v.Hash
+	return out
+}
+
+func documentLocation(s meeting.State, item meeting.ItemID, number string, d meeting.Document, v meeting.Version) protocol.MeetingHit {
+	out := protocol.MeetingHit{
+		In:       protocol.HitInDocument,
+		Item:     string(item),
+		Number:   number,
+		Title:    d.Title,
+		Document: string(d.ID),
+		Version:  v.Number,
+	}
+	if s.Purpose.IsShelf() {
+		out.Day = org.DateOf(v.At)
+	}
+
 	return out
 }
 
@@ -103,6 +124,7 @@ func OfficialLocation(s meeting.State, v meeting.OfficialVersion) protocol.Meeti
 		OfficialKey: v.Ref.Key,
 		Hash:        v.SearchableFile().Hash,
 		Version:     v.Version.Version,
+		Day:         org.Date(v.Number.Date),
 	}
 }
 
@@ -150,7 +172,7 @@ func (e entry) matches(s meeting.State, who meeting.PersonID, q text.Query) bool
 }
 
 // Find returns up to limit matches for the query q in the titles and conclusions that the given person may currently
-// see, exact matches first.
+// see, by rank.
 func (i Index) Find(s meeting.State, who meeting.PersonID, q text.Query, limit int) []protocol.MeetingHit {
 	return i.find(i.texts, s, who, q, limit)
 }
@@ -161,9 +183,9 @@ func (i Index) find(entries []entry, s meeting.State, who meeting.PersonID, q te
 		files = s.FileState
 	}
 
-	exact := 0
+	best := 0
 	for _, e := range entries {
-		if exact == limit {
+		if best == limit {
 			break
 		}
 		if !e.matches(s, who, q) || IsWithdrawn(s, files, e.location) {
@@ -172,13 +194,13 @@ func (i Index) find(entries []entry, s meeting.State, who meeting.PersonID, q te
 
 		if hit, ok := e.location.WithSnippet(e.text, q); ok {
 			out = append(out, hit)
-			if !hit.Near {
-				exact++
+			if hit.Rank() == 0 {
+				best++
 			}
 		}
 	}
 
-	return protocol.ExactHitsFirst(out, limit)
+	return protocol.BestHits(out, limit)
 }
 
 // MatchesUnit reports whether the query q matches the name of the unit (department) of any agenda item that the given

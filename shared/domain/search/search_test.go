@@ -1,6 +1,7 @@
 package search_test
 
 import (
+	"reflect"
 	"testing"
 
 	"phonghop/shared/domain/meeting"
@@ -54,15 +55,14 @@ func TestFindRespectsVisibility(t *testing.T) { // [H24a]
 
 	got := index.Find(s, "a", mustParseQuery(t, "to trinh"), 9)
 	if len(got) != 1 ||
-		got[0] != (protocol.MeetingHit{
+		!reflect.DeepEqual(got[0], protocol.MeetingHit{
 			In:       protocol.HitInDocument,
 			Item:     "i2",
 			Number:   "2",
 			Title:    "Tờ trình nhân sự",
 			Document: "d1",
 			Version:  2,
-			Match:    "Tờ trình",
-			After:    "nhân sự",
+			Excerpt:  protocol.Excerpt{Match: "Tờ trình", After: "nhân sự"},
 		}) {
 		t.Errorf("the place: %+v", got)
 	}

@@ -14,6 +14,7 @@ import (
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 // restartOffline closes the device, stops the room, and starts the device again.
@@ -55,7 +56,7 @@ func TestExactMatchesComeBeforeNearMisses(t *testing.T) { // [H23] [H24a]
 
 		for i, h := range v.Hits() {
 			want := fmt.Sprint(map[bool]string{false: "Cấp 1250 tỷ", true: "Cấp 1.250 tỷ"}[i >= pages], i >= pages, i%pages+1)
-			if got := fmt.Sprint(h.MatchedText, h.IsNearMiss, h.Position.Place.Page); got != want || len(h.LineRectangles) != 1 {
+			if got := fmt.Sprint(h.Match, h.Fit == text.NearFit, h.Position.Place.Page); got != want || len(h.LineRectangles) != 1 {
 				t.Fatalf("hit %d is %s, want %s", i, got, want)
 			}
 		}
@@ -63,14 +64,18 @@ func TestExactMatchesComeBeforeNearMisses(t *testing.T) { // [H23] [H24a]
 		all := d.findMeetingsAndWait(reader.MeetingFilter{}, "1250").Meetings
 		if len(all) != 3 ||
 			all[0].Meeting.ID != m.id ||
-			all[0].IsNear() ||
+			all[0].Hits[0].Fit != text.ExactFit ||
 			all[0].Pages != 2*pages ||
-			!all[1].IsNear() ||
-			!all[2].IsNear() {
+			all[1].Hits[0].Fit != text.NearFit ||
+			all[2].Hits[0].Fit != text.NearFit {
 			t.Fatalf("meetings: %+v", all)
 		}
 
 		return all[0].Hits
+	}
+
+	if v := d.searchAndWait(m.id, reader.SearchScope{}, "ty cap"); v.HitCount != 2*pages {
+		t.Errorf("%d hits of words in another order", v.HitCount)
 	}
 
 	online := check(d)
@@ -114,9 +119,7 @@ func TestOnlyTheAuthorFindsAPrivateNote(t *testing.T) { // [H23] [H24a]
 			Document: string(doc.ID),
 			Version:  1,
 			Page:     2,
-			Before:   "Hỏi lại",
-			Match:    "ngân sách",
-			Near:     true,
+			Excerpt:  protocol.Excerpt{Before: "Hỏi lại", Match: "ngân sách", Fit: text.NearFit},
 		},
 	}
 

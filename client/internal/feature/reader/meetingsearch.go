@@ -45,7 +45,7 @@ type MeetingSearchView struct {
 	Filter      MeetingFilter
 	IsSearching bool
 	ErrorCode   string
-	// Meetings lists the shelves, meetings and polls with an exact match, followed by those that have only near misses.
+	// Meetings lists the shelves, meetings and polls by protocol.MeetingMatch.Rank.
 	Meetings []protocol.MeetingMatch
 	// HasMore means that FindMoreMeetings can load more results.
 	HasMore bool
@@ -104,7 +104,7 @@ func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 	}
 
 	svc.meetingSearch = &meetingSearch{
-		query:                 q.WithNearMisses(),
+		query:                 q.UpTo(text.WordsFit),
 		view:                  MeetingSearchView{Phrase: phrase, Filter: filter},
 		meetingStatesAtSearch: map[string]meeting.State{},
 	}
@@ -321,8 +321,8 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 
 		if len(one.Hits) > 0 || search.view.Phrase == "" {
 			svc.updateMeetingSearch(ctx, search, func() {
-				at := slices.IndexFunc(search.view.Meetings, protocol.MeetingMatch.IsNear)
-				if at < 0 || one.IsNear() {
+				at := slices.IndexFunc(search.view.Meetings, func(m protocol.MeetingMatch) bool { return m.Rank() > one.Rank() })
+				if at < 0 {
 					at = len(search.view.Meetings)
 				}
 				search.view.Meetings = slices.Insert(search.view.Meetings, at, one)
@@ -368,13 +368,7 @@ func searchableFiles(m meeting.State, view session.View, meetingID string) (out 
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
 			if v := d.LatestVersion(); m.MaySeeItem(view.Me.ID, item) {
-				add(item, v.Hash, v.Pages, protocol.MeetingHit{
-					Item:     string(item),
-					Number:   m.ItemNumber(item),
-					Title:    d.Title,
-					Document: string(d.ID),
-					Version:  v.Number,
-				})
+				add(item, v.Hash, v.Pages, index.PageLocation(m, item, d, v))
 			}
 		}
 	}
@@ -398,20 +392,16 @@ func addCachedPageHits(ctx context.Context, s *session.Session, files []searchab
 
 			if places, _ := searchPageText(data, q); len(places) > 0 {
 				hit := file.location
-				at := places[0]
 				hit.Page = page
-				hit.Before = at.Before
-				hit.Match = at.Match
-				hit.After = at.After
-				hit.Near = at.Near
-				hits = protocol.ExactHitsFirst(append(hits, hit), protocol.MaxMeetingHits)
+				hit.Excerpt = places[0].Excerpt
+				hits = protocol.BestHits(append(hits, hit), protocol.MaxMeetingHits)
 				match.Pages++
 			}
 		}
 	}
 
 	hits = slices.Concat(match.Hits, hits)
-	match.Hits = protocol.ExactHitsFirst(hits, len(hits))
+	match.Hits = protocol.BestHits(hits, len(hits))
 }
 
 // request returns the request that searches the library and the meetings that match the filter.

@@ -27,20 +27,29 @@ type SearchScope struct {
 	Hash string
 }
 
-// SearchHit is one occurrence of the phrase.
+// SearchHit is one occurrence of the query.
 type SearchHit struct {
-	Position                           agenda.Position
-	Hash                               string
-	TextBefore, MatchedText, TextAfter string
-	IsNearMiss                         bool
-	IsMachineRead                      bool // the text was recognised from a scan
+	Position agenda.Position
+	Hash     string
+	protocol.Excerpt
+	IsMachineRead bool // the text was recognised from a scan
 	// LineRectangles holds one rectangle per text line: left, top, right, bottom in points.
 	LineRectangles [][4]float64
 	// Official is set for a hit in an issued document. Position then has no document.
 	Official meeting.OfficialRef
 }
 
-// DocumentSearchHits holds the hits in one document. For an issued document, only Title, Hash and Hits are set.
+// NewSearchHit returns the hit of a match on the page at a position, in the file with a hash.
+func NewSearchHit(at agenda.Position, hash string, m protocol.PageMatch) SearchHit {
+	return SearchHit{Position: at, Hash: hash, Excerpt: m.Excerpt, IsMachineRead: m.Recognized, LineRectangles: m.Boxes}
+}
+
+// SortByFit puts the closest hits first, and keeps their order otherwise.
+func SortByFit(hits []SearchHit) {
+	slices.SortStableFunc(hits, func(a, b SearchHit) int { return int(a.Fit - b.Fit) })
+}
+
+// DocumentSearchHits holds the hits of one fit in one document. For an issued document, only Title, Hash and Hits are set.
 type DocumentSearchHits struct {
 	Item       meeting.ItemID
 	ItemNumber string
@@ -70,7 +79,7 @@ type SearchView struct {
 	ErrorCode   string
 	// Own holds the hits in the user's own notes, questions and opinions.
 	Own []protocol.MeetingHit
-	// Groups holds the exact matches in the documents, followed by the near misses.
+	// Groups holds the hits in the documents, by fit.
 	Groups   []DocumentSearchHits
 	HitCount int // number of hits in Groups
 	// HasMore means that there are more than MaxSearchHits hits.
@@ -92,7 +101,7 @@ func (v SearchView) Hits() []SearchHit {
 	return out
 }
 
-// DocumentCount returns the number of documents with hits. A document can have two groups.
+// DocumentCount returns the number of documents with hits. A document can have a group for each fit.
 func (v SearchView) DocumentCount() int {
 	seen := map[string]bool{}
 	for _, g := range v.Groups {
@@ -102,15 +111,15 @@ func (v SearchView) DocumentCount() int {
 }
 
 // documentSearch is a search within one meeting. The service's mutex guards all fields except query and
-// cachedNearMisses, which only the searching goroutine uses.
+// cachedInexact, which only the searching goroutine uses.
 type documentSearch struct {
 	query        text.Query
 	cancel       context.CancelFunc
 	view         SearchView // without Groups and Unsearchable
 	hits         []SearchHit
 	unsearchable []UnsearchableDocument
-	// cachedNearMisses holds the near misses that a search of the cache has found so far. They follow hits when it ends.
-	cachedNearMisses []SearchHit
+	// cachedInexact holds, by fit, the inexact hits that a search of the cache has found so far. They follow hits when it ends.
+	cachedInexact [text.WordsFit + 1][]SearchHit
 }
 
 // Search starts a search in a meeting's documents and cancels the previous search. It searches on the server if the
@@ -136,7 +145,7 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 		return device.NewError(protocol.CodeInvalid)
 	}
 
-	search := &documentSearch{query: q.WithNearMisses(), view: SearchView{Phrase: phrase, Scope: scope, IsSearching: true}}
+	search := &documentSearch{query: q.UpTo(text.WordsFit), view: SearchView{Phrase: phrase, Scope: scope, IsSearching: true}}
 	ctx, cancel := context.WithCancel(login.Context)
 	search.cancel = cancel
 	svc.searchByMeeting[meetingID] = search
@@ -184,7 +193,7 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 			continue
 		}
 
-		if n := len(v.Groups); n == 0 || v.Groups[n-1].Document != group.Document || v.Groups[n-1].Hash != h.Hash {
+		if n := len(v.Groups); n == 0 || !v.Groups[n-1].takes(group.Document, h) {
 			v.Groups = append(v.Groups, group)
 		}
 
@@ -193,7 +202,6 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 		v.HitCount++
 	}
 
-	v.Groups = splitAtFirstNearMiss(v.Groups)
 	v.Own = slices.DeleteFunc(slices.Clone(v.Own), func(h protocol.MeetingHit) bool {
 		return h.Item != "" && !m.MaySeeItem(view.Me.ID, meeting.ItemID(h.Item))
 	})
@@ -206,6 +214,10 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 	}
 
 	return v
+}
+
+func (g DocumentSearchHits) takes(document meeting.DocumentID, h SearchHit) bool {
+	return g.Document == document && g.Hash == h.Hash && g.Hits[0].Fit == h.Fit
 }
 
 // issuedVersions lists the official documents in force that a person may read.
@@ -224,7 +236,7 @@ func (svc *Service) runSearch(ctx context.Context, s *session.Session, meetingID
 	}
 
 	svc.updateSearch(ctx, meetingID, search, func() {
-		for _, h := range search.cachedNearMisses {
+		for _, h := range slices.Concat(search.cachedInexact[:]...) {
 			search.addHit(h)
 		}
 		search.view.IsSearching = false
@@ -261,19 +273,8 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 		svc.updateSearch(ctx, meetingID, search, func() {
 			search.view.Own = append(search.view.Own, found.Own...)
 			for _, h := range found.Hits {
-				search.addHit(SearchHit{
-					Position: agenda.Position{
-						Item:  meeting.ItemID(h.Item),
-						Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page},
-					},
-					Hash:           h.Hash,
-					TextBefore:     h.Before,
-					MatchedText:    h.Match,
-					TextAfter:      h.After,
-					LineRectangles: h.Boxes,
-					IsNearMiss:     h.Near,
-					IsMachineRead:  h.Recognized,
-				})
+				place := meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}
+				search.addHit(NewSearchHit(agenda.Position{Item: meeting.ItemID(h.Item), Place: place}, h.Hash, h.PageMatch))
 			}
 
 			for _, u := range found.Unsearched {
@@ -390,20 +391,11 @@ func (svc *Service) searchCachedDocument(
 
 		pos.Place.Page = page
 		for _, p := range places {
-			h := SearchHit{
-				Position:       pos,
-				Hash:           v.Hash,
-				TextBefore:     p.Before,
-				MatchedText:    p.Match,
-				TextAfter:      p.After,
-				LineRectangles: p.Boxes,
-				IsNearMiss:     p.Near,
-				IsMachineRead:  p.Recognized,
-			}
-			if !p.Near {
+			h := NewSearchHit(pos, v.Hash, p)
+			if p.Fit == text.ExactFit {
 				hits = append(hits, h)
-			} else if len(search.cachedNearMisses) <= MaxSearchHits {
-				search.cachedNearMisses = append(search.cachedNearMisses, h)
+			} else if len(search.cachedInexact[p.Fit]) <= MaxSearchHits {
+				search.cachedInexact[p.Fit] = append(search.cachedInexact[p.Fit], h)
 			}
 		}
 	}
@@ -445,17 +437,6 @@ func (svc *Service) searchOwnCachedTexts(ctx context.Context, meetingID string, 
 
 	own := index.New(m).FindOwn(m, author, search.query, protocol.MaxHits)
 	svc.updateSearch(ctx, meetingID, search, func() { search.view.Own = own })
-}
-
-// splitAtFirstNearMiss splits the group that has both exact matches and near misses, if there is one.
-func splitAtFirstNearMiss(groups []DocumentSearchHits) []DocumentSearchHits {
-	for i, g := range groups {
-		if at := slices.IndexFunc(g.Hits, func(h SearchHit) bool { return h.IsNearMiss }); at > 0 {
-			groups[i].Hits, g.Hits = g.Hits[:at], g.Hits[at:]
-			return slices.Insert(groups, i+1, g)
-		}
-	}
-	return groups
 }
 
 // isUnreadableRune reports whether r is a replacement or private-use character, which can fill pages that have no

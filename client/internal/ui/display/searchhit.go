@@ -2,13 +2,15 @@ package display
 
 import (
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
-// SearchHitLabel returns a label that says where in a meeting the search text was found, and whether it is a near miss.
+// SearchHitLabel returns a label that says where in a meeting the search text was found, and how closely.
 func SearchHitLabel(h protocol.MeetingHit) string {
-	var item, place, near string
+	var item, place string
 	if h.Item != "" && h.Official == "" && h.Item != string(meeting.ConsultationItem) {
 		item = ItemLabel(h.Number)
 	}
@@ -30,9 +32,17 @@ func SearchHitLabel(h protocol.MeetingHit) string {
 		place = i18n.T("search.my_opinion")
 	}
 
-	if h.Near {
-		near = i18n.T("search.near")
-	}
+	return JoinWithDots(FitLabel(h.Fit), item, place, datefmt.Day(h.Day))
+}
 
-	return JoinWithDots(near, item, place)
+// FitLabel says how a match differs from what was typed. It is "" for an exact one.
+func FitLabel(fit text.Fit) string {
+	switch fit {
+	case text.NearFit:
+		return i18n.T("search.near")
+	case text.WordsFit:
+		return i18n.T("search.words")
+	default:
+		return ""
+	}
 }

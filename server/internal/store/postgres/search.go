@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/jackc/pgx/v5"
 
@@ -114,22 +115,28 @@ func pageIndexTokens(forms text.Forms) []string {
 	return searchIndexTokens(forms.Folded + " " + forms.Loose)
 }
 
-// searchPhraseSQLCondition returns the SQL condition that matches the pages on which q occurs. In the SQL, f is the
-// alias of the page_text table, and args are the parameters $1 to $4.
-func searchPhraseSQLCondition(q text.Query) (condition string, args []any) {
+// searchSQLCondition returns the SQL condition that matches the pages on which q occurs. In the SQL, f is the alias of the
+// search_index table, and args are the parameters from $1 on.
+func searchSQLCondition(q text.Query) (condition string, args []any) {
+	var alternatives []string
+	add := func(column string, phrases []string) {
+		args = append(args, searchIndexTokens(text.LowerWithoutAccents(strings.Join(phrases, " "))), phrases)
+		alternatives = append(alternatives, fmt.Sprintf(
+			`f.words @> $%d AND NOT EXISTS (SELECT FROM unnest($%d::text[]) p WHERE strpos(' ' || f.%s || ' ', ' ' || p || ' ') = 0)`,
+			len(args)-1, len(args), column))
+	}
+
 	column := "folded"
 	if q.IsAccentSensitive() {
 		column = "exact"
 	}
 
-	var looseTokens []string // nil is sent as NULL, which matches no page
-	if loose := q.LoosePhrase(); loose != "" {
-		looseTokens = searchIndexTokens(loose)
+	add(column, []string{q.Phrase()})
+	for _, phrases := range q.LooseAlternatives() {
+		add("loose", phrases)
 	}
 
-	return `(f.words @> $2 AND strpos(' ' || f.` + column +
-			` || ' ', ' ' || $1 || ' ') > 0 OR f.words @> $4 AND strpos(' ' || f.loose || ' ', ' ' || $3 || ' ') > 0)`,
-		[]any{q.Phrase(), searchIndexTokens(text.LowerWithoutAccents(q.Phrase())), q.LoosePhrase(), looseTokens}
+	return "(" + strings.Join(alternatives, " OR ") + ")", args
 }
 
 // searchBatchSize is the number of matching pages read per query.
@@ -148,12 +155,12 @@ func (d *Documents) Search(
 		document int64
 		number   int
 	}
-	condition, args := searchPhraseSQLCondition(q)
+	condition, args := searchSQLCondition(q)
 
 	err := d.db.view(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		rows, _ := tx.Query(ctx, `SELECT f.document, f.number
-			FROM unnest($5::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN search_index f ON f.document = d.id
-			WHERE `+condition+` ORDER BY wanted.place, f.number OFFSET $6`, append(args, hashes, skip)...)
+		rows, _ := tx.Query(ctx, fmt.Sprintf(`SELECT f.document, f.number
+			FROM unnest($%d::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN search_index f ON f.document = d.id
+			WHERE %s ORDER BY wanted.place, f.number OFFSET $%d`, len(args)+1, condition, len(args)+2), append(args, hashes, skip)...)
 
 		matches, err := sqlcommon.Collect(rows, func(p *pageRef) []any { return []any{&p.document, &p.number} })
 		if err != nil {
@@ -190,7 +197,7 @@ func (d *Documents) Search(
 
 // SearchAll implements document.Store. It uses only the search index and does not load the stored pages.
 func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int, error) {
-	condition, args := searchPhraseSQLCondition(q)
+	condition, args := searchSQLCondition(q)
 	type row struct {
 		hash  string
 		pages int

@@ -5,6 +5,7 @@ import (
 	"database/sql/driver"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"sync"
 
 	"modernc.org/sqlite"
@@ -93,8 +94,8 @@ func fullTextMatchExpression(q text.Query) string {
 	}
 
 	expression := column + ` : "` + q.Phrase() + `"`
-	if loose := q.LoosePhrase(); loose != "" {
-		expression += ` OR loose : "` + loose + `"`
+	for _, phrases := range q.LooseAlternatives() {
+		expression += ` OR loose : ("` + strings.Join(phrases, `" AND "`) + `")`
 	}
 
 	return expression

@@ -35,7 +35,7 @@ func searchPages(t *testing.T, s document.Store, input string, skip, limit int, 
 		t.Fatalf("ParseQuery(%q) failed", input)
 	}
 	if strings.HasPrefix(input, "~") {
-		q = q.WithNearMisses()
+		q = q.UpTo(text.WordsFit)
 	}
 
 	var hashes, out []string
@@ -155,7 +155,7 @@ func testDocumentSearchAll(t *testing.T, open func() document.Store) {
 		t.Helper()
 		q, ok := text.ParseQuery(input)
 		if strings.HasPrefix(input, "~") {
-			q = q.WithNearMisses()
+			q = q.UpTo(text.WordsFit)
 		}
 		if got, err := s.SearchAll(t.Context(), q); !ok || err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%q: %v, %v, want %v", input, got, err, want)
@@ -168,6 +168,9 @@ func testDocumentSearchAll(t *testing.T, open func() document.Store) {
 		check("hòa bình", map[string]int{fakeHash("b"): 1})
 		check("~đầu tu", map[string]int{fakeHash("a"): 3, fakeHash("c"): 1})
 		check("tư đầu", map[string]int{})
+		check("~tư đầu", map[string]int{fakeHash("a"): 3, fakeHash("c"): 1})
+		check(`~công "đầu tư" tổng`, map[string]int{fakeHash("a"): 1})
+		check(`~công "tư đầu"`, map[string]int{})
 		s = open()
 	}
 

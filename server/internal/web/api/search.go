@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"maps"
 	"net/url"
 	"slices"
 	"strconv"
@@ -22,9 +23,8 @@ import (
 // page, or a meeting when all meetings are searched.
 const maxSearchOffset = 1_000_000
 
-// firstNearMissOffset is the offset at which the pages with near misses start in a search within a meeting. Smaller
-// offsets count the pages with exact matches.
-const firstNearMissOffset = maxSearchOffset / 2
+// offsetsPerFit divides the offsets of a search within a meeting. The pages of a text.Fit are counted from that multiple of it.
+const offsetsPerFit = maxSearchOffset / 4
 
 func (h *DocumentHandler) registerSearch(r *httpx.Router) {
 	httpx.Handle(r, protocol.SearchMeeting, h.search, httpx.Route{Summary: "Search a meeting"})
@@ -54,17 +54,14 @@ func (h *DocumentHandler) search(r httpx.Request) (out protocol.SearchResponse, 
 	}
 
 	out = protocol.SearchResponse{Exact: q.IsAccentSensitive(), Hits: []protocol.Hit{}}
-	if offset < firstNearMissOffset {
-		err = h.addHits(r.Context(), &out, files, q, offset)
-	}
-	if err == nil && out.Next == 0 {
-		err = h.addHits(r.Context(), &out, files, q.WithNearMisses(), max(offset, firstNearMissOffset))
+	for fit := text.Fit(offset / offsetsPerFit); fit <= text.WordsFit && err == nil && out.Next == 0; fit++ {
+		err = h.addHits(r.Context(), &out, files, q, max(offset, int(fit)*offsetsPerFit))
 	}
 	if err == nil && offset == 0 {
 		out.Unsearched, err = h.Gate.Unsearched(r.Context(), files)
 	}
 	if err == nil && offset == 0 {
-		out.Own, err = h.findOwnInMeeting(r, q.WithNearMisses())
+		out.Own, err = h.findOwnInMeeting(r, q.UpTo(text.WordsFit))
 	}
 
 	if err != nil {
@@ -78,8 +75,7 @@ func (h *DocumentHandler) search(r httpx.Request) (out protocol.SearchResponse, 
 	return out, nil
 }
 
-// addHits adds the hits from the given offset on, and sets out.Next when the response is full. It adds only exact
-// matches below firstNearMissOffset, and only near misses from there on.
+// addHits adds the hits of the offset's fit from that offset on, and sets out.Next when the response is full.
 func (h *DocumentHandler) addHits(
 	ctx context.Context,
 	out *protocol.SearchResponse,
@@ -87,14 +83,11 @@ func (h *DocumentHandler) addHits(
 	q text.Query,
 	offset int,
 ) error {
-	near := offset >= firstNearMissOffset
-	skip := offset
-	if near {
-		skip -= firstNearMissOffset
-	}
+	fit := text.Fit(offset / offsetsPerFit)
+	q = q.UpTo(fit)
 
-	return h.Gate.Search(ctx, files, q, skip, func(file engine.ReadableFile, page int, pageText document.Text) bool {
-		matches := findOnPage(page, pageText, q, near)
+	return h.Gate.Search(ctx, files, q, offset%offsetsPerFit, func(file engine.ReadableFile, page int, pageText document.Text) bool {
+		matches := slices.DeleteFunc(pageText.PageText(page).Find(q, protocol.MaxHits), func(m protocol.PageMatch) bool { return m.Fit != fit })
 		if len(matches) > 0 && len(out.Hits) >= protocol.MaxHits {
 			out.Next = offset
 			return false
@@ -114,11 +107,6 @@ func (h *DocumentHandler) addHits(
 
 		return true
 	})
-}
-
-// findOnPage returns either the near misses or the exact matches on a page.
-func findOnPage(page int, pageText document.Text, q text.Query, near bool) []protocol.PageMatch {
-	return slices.DeleteFunc(pageText.PageText(page).Find(q, protocol.MaxHits), func(m protocol.PageMatch) bool { return m.Near != near })
 }
 
 // findOwnInMeeting searches the caller's notes, questions and opinions within the scope of the request.
@@ -180,80 +168,134 @@ func (h *DocumentHandler) searchAllMeetings(r httpx.Request) (out protocol.Meeti
 		out.Meetings = append(out.Meetings, protocol.MeetingMatch{
 			Meeting:  m.Summary,
 			External: m.IsExternal(),
-			Hits:     protocol.ExactHitsFirst(hits, len(hits)),
-			Pages:    m.pages,
+			Hits:     protocol.BestHits(hits, len(hits)),
+			Pages:    m.pages[text.WordsFit],
 		})
 	}
 
 	return out, nil
 }
 
+// pageCounts holds, for each text.Fit, how many pages match at least that closely.
+type pageCounts [text.WordsFit + 1]int
+
 // foundMeeting is a meeting that matches a search, before any page text is loaded.
 type foundMeeting struct {
 	engine.SearchableMeeting
-	textHits          []protocol.MeetingHit
-	files             []engine.ReadableFile // the documents with matching pages
-	pages, exactPages int                   // pages includes exactPages
+	textHits []protocol.MeetingHit
+	files    []engine.ReadableFile // the documents with matching pages
+	pages    pageCounts
 }
 
-// findMeetings returns the meetings with an exact match, followed by those that have only near misses. It stops when it
-// has found enough meetings with an exact match.
+// rank returns the rank of the meeting's best hit. ok is false if it has none.
+func (m foundMeeting) rank() (best protocol.Rank, ok bool) {
+	var ranks []protocol.Rank
+	for _, hit := range m.textHits {
+		ranks = append(ranks, hit.Rank())
+	}
+	for fit, n := range m.pages {
+		if n > 0 {
+			ranks = append(ranks, protocol.RankOf(text.Fit(fit), false))
+		}
+	}
+
+	if len(ranks) == 0 {
+		return 0, false
+	}
+	return slices.Min(ranks), true
+}
+
+// countMatchingPages returns the counts of the documents that have any matching page, by hash.
+func (h *DocumentHandler) countMatchingPages(ctx context.Context, q text.Query) (map[string]pageCounts, error) {
+	out := map[string]pageCounts{}
+	for fit := range text.WordsFit + 1 {
+		pagesByHash, err := h.Gate.CountMatchingPages(ctx, q.UpTo(fit))
+		if err != nil {
+			return nil, err
+		}
+
+		for hash, n := range pagesByHash {
+			counts := out[hash]
+			counts[fit] = n
+			out[hash] = counts
+		}
+	}
+
+	return out, nil
+}
+
+// findMeetings returns the matching meetings by rank, and latest first within a rank. Only the first enough are complete.
 func (h *DocumentHandler) findMeetings(
 	ctx context.Context,
 	person string,
 	q text.Query,
 	filter engine.MeetingFilter,
 	enough int,
-) ([]foundMeeting, error) {
-	var exact, near []foundMeeting
+) (out []foundMeeting, err error) {
 	if q.Phrase() == "" {
 		err := h.Registry.SearchIndex().Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
-			exact = append(exact, foundMeeting{SearchableMeeting: m})
-			return len(exact) < enough
+			out = append(out, foundMeeting{SearchableMeeting: m})
+			return len(out) < enough
 		})
-		return exact, err
+		return out, err
 	}
 
-	exactPagesByHash, err := h.Gate.CountMatchingPages(ctx, q)
+	pagesByHash, err := h.countMatchingPages(ctx, q)
 	if err != nil {
 		return nil, err
 	}
 
-	q = q.WithNearMisses()
-	pagesByHash, err := h.Gate.CountMatchingPages(ctx, q)
-	if err != nil {
-		return nil, err
-	}
-
+	exactTitle := protocol.RankOf(text.ExactFit, true)
+	exactText := protocol.RankOf(text.ExactFit, false)
+	byRank := map[protocol.Rank][]foundMeeting{}
 	var notesErr error
 	filter.WithReceived = true
-	err = h.Registry.SearchIndex().Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
-		var author search.Author
-		author.Notes, notesErr = h.Notes.TypedNotes(ctx, person, m.Summary.ID)
 
-		f := foundMeeting{
-			SearchableMeeting: m,
-			textHits:          append(m.FindText(q, protocol.MaxMeetingHits), m.FindOwn(author, q, protocol.MaxMeetingHits)...),
-		}
-		for _, d := range m.Documents() {
-			if n := pagesByHash[d.Hash]; n > 0 {
-				f.files = append(f.files, d)
-				f.pages += n
-				f.exactPages += exactPagesByHash[d.Hash]
+	err = h.Registry.SearchIndex().Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
+		if len(byRank[exactTitle])+len(byRank[exactText]) >= enough { // only an exact title can still come earlier
+			if best := m.FindText(q, 1); len(best) == 0 || best[0].Rank() != exactTitle {
+				return true
 			}
 		}
 
-		switch {
-		case f.exactPages > 0 || slices.ContainsFunc(f.textHits, func(hit protocol.MeetingHit) bool { return !hit.Near }):
-			exact = append(exact, f)
-		case f.pages > 0 || len(f.textHits) > 0:
-			near = append(near, f)
+		var f foundMeeting
+		f, notesErr = h.searchOneMeeting(ctx, person, m, q.UpTo(text.WordsFit), pagesByHash)
+		if rank, ok := f.rank(); ok {
+			byRank[rank] = append(byRank[rank], f)
 		}
 
-		return notesErr == nil && len(exact) < enough
+		return notesErr == nil && len(byRank[exactTitle]) < enough
 	})
 
-	return append(exact, near...), cmp.Or(err, notesErr)
+	for _, rank := range slices.Sorted(maps.Keys(byRank)) {
+		out = append(out, byRank[rank]...)
+	}
+
+	return out, cmp.Or(err, notesErr)
+}
+
+func (h *DocumentHandler) searchOneMeeting(
+	ctx context.Context,
+	person string,
+	m engine.SearchableMeeting,
+	q text.Query,
+	pagesByHash map[string]pageCounts,
+) (foundMeeting, error) {
+	notes, err := h.Notes.TypedNotes(ctx, person, m.Summary.ID)
+	own := m.FindOwn(search.Author{Notes: notes}, q, protocol.MaxMeetingHits)
+	out := foundMeeting{SearchableMeeting: m, textHits: append(m.FindText(q, protocol.MaxMeetingHits), own...)}
+
+	for _, d := range m.Documents() {
+		counts, hasMatch := pagesByHash[d.Hash]
+		if hasMatch {
+			out.files = append(out.files, d)
+		}
+		for fit, n := range counts {
+			out.pages[fit] += n
+		}
+	}
+
+	return out, err
 }
 
 // parseSearchQuery parses the phrase, filter and offset of a search.
@@ -289,28 +331,22 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 	return q, filter, offset, err
 }
 
-// firstMatchingPages returns a hit for each of a meeting's first matching pages, those with an exact match first.
+// firstMatchingPages returns a hit for each of a meeting's first matching pages, by fit.
 func (h *DocumentHandler) firstMatchingPages(r httpx.Request, m foundMeeting, q text.Query) (hits []protocol.MeetingHit, err error) {
-	add := func(q text.Query, near bool) error {
-		return h.Gate.Search(r.Context(), m.files, q, 0, func(file engine.ReadableFile, page int, pageText document.Text) bool {
-			if best := pageText.PageText(page).Find(q, 1); len(best) > 0 && best[0].Near == near {
+	for fit := text.ExactFit; fit <= text.WordsFit && err == nil && len(hits) < protocol.MaxMeetingHits; fit++ {
+		if m.pages[fit] == len(hits) { // all of them match more closely
+			continue
+		}
+
+		err = h.Gate.Search(r.Context(), m.files, q.UpTo(fit), 0, func(file engine.ReadableFile, page int, pageText document.Text) bool {
+			if best := pageText.PageText(page).Find(q.UpTo(fit), 1); len(best) > 0 && best[0].Fit == fit {
 				hit := m.SearchHitForPage(file, page)
-				hit.Before = best[0].Before
-				hit.Match = best[0].Match
-				hit.After = best[0].After
-				hit.Near = near
+				hit.Excerpt = best[0].Excerpt
 				hits = append(hits, hit)
 				h.Audit.RecordExcerpt(r.Request, audittrail.File{Meeting: m.Summary.ID, Item: hit.Item, Hash: file.Hash})
 			}
 			return len(hits) < protocol.MaxMeetingHits
 		})
-	}
-	if m.exactPages > 0 {
-		err = add(q, false)
-	}
-
-	if err == nil && m.pages > m.exactPages && len(hits) < protocol.MaxMeetingHits {
-		err = add(q.WithNearMisses(), true)
 	}
 
 	return hits, err

@@ -95,7 +95,12 @@ func groupNameOf(r TaskRow, grouping Grouping, titles map[string]string) string 
 
 // Find returns the tasks whose text or people match a query, ignoring accents.
 func (b Board) Find(query string) []TaskRow {
-	return text.FilterByName(slices.Concat(b.AssignedToUser, b.AssignedByUser), query, searchText)
+	found := text.FilterByName(slices.Concat(b.AssignedToUser, b.AssignedByUser), query, searchText)
+	q, _ := text.ParseQuery(query)
+	if !q.HasQuotation() {
+		return found
+	}
+	return slices.DeleteFunc(found, func(r TaskRow) bool { return !q.UpTo(text.WordsFit).Matches(text.SearchableForms(searchText(r))) })
 }
 
 func searchText(r TaskRow) string {

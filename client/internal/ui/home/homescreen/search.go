@@ -25,6 +25,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
+	"phonghop/shared/text"
 )
 
 const (
@@ -121,8 +122,8 @@ func (f *searchPage) Draw() fyne.CanvasObject {
 }
 
 // submit searches. With a mouse, where the search needs no Enter key, it goes to the only destination, if there is one.
-func (f *searchPage) submit(text string) {
-	if found := findDestinations(f.Env, text); len(found) == 1 && theme.HasMouseDensity() {
+func (f *searchPage) submit(typed string) {
+	if found := findDestinations(f.Env, typed); len(found) == 1 && theme.HasMouseDensity() {
 		found[0].open()
 		return
 	}
@@ -260,7 +261,7 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 		pages := 0
 		caption := ""
 		for _, p := range m.Hits {
-			if p.In == protocol.HitInMeeting {
+			if p.In == protocol.HitInMeeting && p.Fit != text.WordsFit {
 				continue // already shown on the card
 			}
 
@@ -277,7 +278,7 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 				pages++
 			}
 
-			rows = append(rows, widget.NewExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.openHit(m, p) }))
+			rows = append(rows, widget.NewExcerptRow(number, p.Parts(), false, func() { f.openHit(m, p) }))
 		}
 
 		if m.Pages > pages && !m.External {

@@ -92,6 +92,19 @@ func TestSearchResults(t *testing.T) {
 	})
 }
 
+func TestSearchMarksWordsInAnyOrder(t *testing.T) { // [H24]
+	apptest.Run(t, func(r *apptest.Room) {
+		closeSampleMeeting(r)
+		w := r.Open(apptest.Member)
+		search(w, "2027 du toan")
+		w.ExpectText(i18n.T("search.words"))
+		w.ExpectSnapshot("words")
+
+		search(w, `"2027 du toan"`)
+		w.ExpectNoText(i18n.T("search.words"))
+	})
+}
+
 func TestSearchOpensTasksAndPolls(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		assignTask(r, "a", "Rà soát nguồn dự phòng", "")

@@ -14,9 +14,9 @@ import (
 // It wraps and is at least 56 units high.
 type ExcerptRow struct {
 	Pressable
-	pageNumber                             string
-	textBefore, highlightedText, textAfter string
-	selected                               bool
+	pageNumber string
+	parts      []string
+	selected   bool
 
 	width    float32 // width and font size that lines was wrapped for
 	fontSize float32
@@ -30,16 +30,9 @@ type textSegment struct {
 	x, w        float32
 }
 
-// NewExcerptRow creates an excerpt row; a selected row has a highlighted background.
-func NewExcerptRow(pageNumber, before, highlighted, after string, selected bool, onTapped func()) *ExcerptRow {
-	e := &ExcerptRow{
-		pageNumber:      pageNumber,
-		textBefore:      before,
-		highlightedText: highlighted,
-		textAfter:       after,
-		selected:        selected,
-	}
-
+// NewExcerptRow creates an excerpt row. The parts with an odd index are highlighted, and a selected row has a highlighted background.
+func NewExcerptRow(pageNumber string, parts []string, selected bool, onTapped func()) *ExcerptRow {
+	e := &ExcerptRow{pageNumber: pageNumber, parts: parts, selected: selected}
 	e.OnPress = onTapped
 	e.ExtendBaseWidget(e)
 	return e
@@ -47,7 +40,7 @@ func NewExcerptRow(pageNumber, before, highlighted, after string, selected bool,
 
 // Text returns the whole line.
 func (e *ExcerptRow) Text() string {
-	return strings.TrimSpace(e.textBefore + " " + e.highlightedText + " " + e.textAfter)
+	return strings.TrimSpace(strings.Join(e.parts, " "))
 }
 
 func (e *ExcerptRow) style(highlighted bool) Style {
@@ -77,12 +70,10 @@ func (e *ExcerptRow) wrapLines(available float32) (lines [][]textSegment) {
 	space := StyleBody.Measure(" ").Width
 	var line []textSegment
 	x := float32(0)
-	for _, part := range []struct {
-		text   string
-		marked bool
-	}{{e.textBefore, false}, {e.highlightedText, true}, {e.textAfter, false}} {
-		style := e.style(part.marked)
-		for _, whole := range strings.Fields(part.text) {
+	for i, part := range e.parts {
+		isMarked := i%2 == 1
+		style := e.style(isMarked)
+		for _, whole := range strings.Fields(part) {
 			for _, word := range BreakWord(whole, style, available) {
 				w := style.Measure(word).Width
 				if x > 0 && x+2*space+w > available {
@@ -90,7 +81,7 @@ func (e *ExcerptRow) wrapLines(available float32) (lines [][]textSegment) {
 					line = nil
 					x = 0
 				}
-				line, x = appendWord(line, x, w, space, word, part.marked)
+				line, x = appendWord(line, x, w, space, word, isMarked)
 			}
 		}
 	}

@@ -71,7 +71,7 @@ func New(s *shell.Shell, service Searcher, meetingID string, hash func() string,
 
 	f.QueryField = input.NewSearchField("search.hint")
 	f.Model()
-	f.SearchAllDocuments = f.View.Scope.Hash == ""
+	f.SearchAllDocuments = f.View.Phrase != "" && f.View.Scope.Hash == ""
 	f.QueryField.SetText(f.View.Phrase)
 	f.QueryField.OnChanged = func(string) { f.debounceSearch() }
 	f.QueryField.OnSubmitted = func(string) { f.submit() }
@@ -230,14 +230,8 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 
 			n := index
 			index++
-			rows = append(rows, widget.NewExcerptRow(
-				strconv.Itoa(h.Position.Place.Page),
-				h.TextBefore,
-				h.MatchedText,
-				h.TextAfter,
-				n == f.CurrentHitIndex,
-				func() { f.selectHit(n, hits) },
-			))
+			page := strconv.Itoa(h.Position.Place.Page)
+			rows = append(rows, widget.NewExcerptRow(page, h.Parts(), n == f.CurrentHitIndex, func() { f.selectHit(n, hits) }))
 		}
 
 		out = append(out, widget.Column(0, rows...))
@@ -253,16 +247,13 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 	return out
 }
 
-// hitCountText returns the number of hits in a group. They are either all exact or all near misses.
+// hitCountText returns the number of hits in a group. They all have the same fit.
 func hitCountText(hits []reader.SearchHit) string {
 	count := i18n.N("search.hits", len(hits))
 	if slices.ContainsFunc(hits, func(h reader.SearchHit) bool { return h.IsMachineRead }) {
 		count = display.JoinWithDots(count, i18n.T("search.machine_read"))
 	}
-	if len(hits) > 0 && hits[0].IsNearMiss {
-		return display.JoinWithDots(i18n.T("search.near"), count)
-	}
-	return count
+	return display.JoinWithDots(display.FitLabel(hits[0].Fit), count)
 }
 
 // ownHitRows lists the hits in the user's notes, questions and opinions.
@@ -277,7 +268,7 @@ func (f *SearchPanel) ownHitRows() (out []fyne.CanvasObject) {
 		if h.Page > 0 {
 			page = strconv.Itoa(h.Page)
 		}
-		out = append(out, widget.NewExcerptRow(page, h.Before, h.Match, h.After, false, func() { f.openOwnHit(h) }))
+		out = append(out, widget.NewExcerptRow(page, h.Parts(), false, func() { f.openOwnHit(h) }))
 	}
 
 	return out

@@ -58,7 +58,7 @@ func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) e
 	d.results = reader.SearchView{Phrase: phrase, IsSearching: true}
 
 	go func() {
-		found := searchPages(ctx, doc, view, query)
+		found := searchPages(ctx, doc, view, query.UpTo(text.WordsFit))
 		found.Phrase = phrase
 		mainthread.DoAfterTap(func() {
 			if ctx.Err() == nil {
@@ -73,9 +73,10 @@ func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) e
 
 func searchPages(ctx context.Context, doc display.Document, v reader.View, query text.Query) (out reader.SearchView) {
 	var hits []reader.SearchHit
+	exact := 0
 	unread := reader.UnsearchableDocument{Title: v.Document.Title, IsConfidential: !v.Document.File.Allows(meeting.FormExact)}
 	at := v.Position
-	for at.Place.Page = 1; at.Place.Page <= doc.Pages() && len(hits) <= reader.MaxSearchHits && ctx.Err() == nil; at.Place.Page++ {
+	for at.Place.Page = 1; at.Place.Page <= doc.Pages() && exact <= reader.MaxSearchHits && ctx.Err() == nil; at.Place.Page++ {
 		t, err := doc.Text(ctx, at.Place.Page)
 		if err != nil {
 			out.SearchedCacheOnly = true
@@ -85,22 +86,22 @@ func searchPages(ctx context.Context, doc display.Document, v reader.View, query
 		}
 
 		for _, m := range t.Find(query, protocol.MaxHits) {
-			hits = append(hits, reader.SearchHit{
-				Position:       at,
-				Hash:           v.DocumentHash,
-				TextBefore:     m.Before,
-				MatchedText:    m.Match,
-				TextAfter:      m.After,
-				LineRectangles: m.Boxes,
-				IsMachineRead:  m.Recognized,
-			})
+			hits = append(hits, reader.NewSearchHit(at, v.DocumentHash, m))
+			if m.Fit == text.ExactFit {
+				exact++
+			}
 		}
 	}
 
+	reader.SortByFit(hits)
 	out.HitCount = min(len(hits), reader.MaxSearchHits)
 	out.HasMore = len(hits) > reader.MaxSearchHits
-	if len(hits) > 0 {
-		out.Groups = []reader.DocumentSearchHits{{Title: v.Document.Title, Hash: v.DocumentHash, Hits: hits[:out.HitCount]}}
+	for i, h := range hits[:out.HitCount] {
+		if i == 0 || h.Fit != hits[i-1].Fit {
+			out.Groups = append(out.Groups, reader.DocumentSearchHits{Title: v.Document.Title, Hash: v.DocumentHash})
+		}
+		group := &out.Groups[len(out.Groups)-1]
+		group.Hits = append(group.Hits, h)
 	}
 
 	unread.AllPagesAreScans = unread.ScannedPageCount == doc.Pages()

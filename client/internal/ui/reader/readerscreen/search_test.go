@@ -93,8 +93,7 @@ func TestSearchInTheReaderStepsThroughTheHits(t *testing.T) {
 		expectNoFocus("below another panel")
 
 		w.Type("/" + phrase)
-		w.Tap(i18n.T("search.here"))
-		hitRows(w, 3)
+		hitRows(w, 3) // of the open document
 		w.Tap(i18n.T("search.all"))
 		hitRows(w, 4)
 
