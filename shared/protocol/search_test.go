@@ -64,7 +64,10 @@ func TestFind(t *testing.T) { // [H24]
 			{Excerpt: protocol.Excerpt{Before: "(công),", Match: "dau tu", After: "khác"}, Boxes: [][4]float64{{90, 120, 166, 132}}},
 		}},
 		{"tư công", 9, []protocol.PageMatch{
-			{Excerpt: protocol.Excerpt{Before: "Tổng mức Đầu", Match: "tư:"}, Boxes: [][4]float64{{170, 100, 206, 112}, {50, 120, 86, 132}}},
+			{
+				Excerpt: protocol.Excerpt{Before: "Tổng mức Đầu", Match: "tư:"},
+				Boxes:   [][4]float64{{170, 100, 206, 112}, {50, 120, 86, 132}},
+			},
 		}},
 		{"khác đâu", 9, []protocol.PageMatch{}},
 	} {
@@ -97,7 +100,10 @@ func TestFindTruncatesLongLines(t *testing.T) { // [H24]
 }
 
 func TestWordsInAnyOrderAreEachMarked(t *testing.T) { // [H24]
-	page := protocol.PageText{Lines: []protocol.TextLine{textLine(100, "Về", "Tết", "năm", "nay"), textLine(120, "có", "kế", "hoạch", "mới")}}
+	page := protocol.PageText{Lines: []protocol.TextLine{
+		textLine(100, "Về", "Tết", "năm", "nay"),
+		textLine(120, "có", "kế", "hoạch", "mới"),
+	}}
 	q, _ := text.ParseQuery("ke hoach tet")
 
 	found := page.Find(q.UpTo(text.WordsFit), 9)

@@ -85,7 +85,7 @@ func TestSearchHitOpensItsPageOnceTheMeetingHasLoaded(t *testing.T) {
 
 		w.Shell.Pop()
 		w.Back()
-		tapHit(w, 0)
+		tapHit(w, 1) // after the document's title
 		expectAddress(w, h, 3, "/meeting/past")
 		w.ExpectText("Thống nhất phương án đầu tư.")
 

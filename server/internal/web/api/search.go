@@ -87,7 +87,8 @@ func (h *DocumentHandler) addHits(
 	q = q.UpTo(fit)
 
 	return h.Gate.Search(ctx, files, q, offset%offsetsPerFit, func(file engine.ReadableFile, page int, pageText document.Text) bool {
-		matches := slices.DeleteFunc(pageText.PageText(page).Find(q, protocol.MaxHits), func(m protocol.PageMatch) bool { return m.Fit != fit })
+		matches := pageText.PageText(page).Find(q, protocol.MaxHits)
+		matches = slices.DeleteFunc(matches, func(m protocol.PageMatch) bool { return m.Fit != fit })
 		if len(matches) > 0 && len(out.Hits) >= protocol.MaxHits {
 			out.Next = offset
 			return false
