@@ -128,15 +128,7 @@ func (s State) holdings(of Holder, day org.Date) (out []holding) {
 	}
 
 	days := s.termDays(of.Person, day)
-	for _, p := range s.Org.Positions {
-		isOfHolder := p.Person == of.Person || (of.Unit != "" && p.Unit == of.Unit && !s.RemovedPersonIDs[p.Person])
-		if isOfHolder && days.lists(p.Period) && (of.Unit != "" || s.isVacantAfter(p)) {
-			x := s.holdingOfPosition(of, p)
-			x.IsFurtherOffice = of.Person != "" && p != s.postInOffice(of.Person, days.proposed)
-			isPost := of.Person != "" && p == s.postInOffice(of.Person, cmp.Or(p.Until, max(p.From, day)))
-			add(x, func(h *handover) { h.passPosition(p, isPost) })
-		}
-	}
+	out = append(out, s.heldPositions(of, day, days)...)
 
 	for _, id := range s.Org.Descendants("") {
 		u := s.Org.Units[id]
@@ -155,6 +147,20 @@ func (s State) holdings(of Holder, day org.Date) (out []holding) {
 	for _, id := range slices.Sorted(maps.Keys(s.Groups)) {
 		if slices.ContainsFunc(s.Groups[id].Members, func(m GroupMember) bool { return m.Person == of.Person }) {
 			add(Holding{Kind: HoldsGroup, Key: string(id), Title: s.Groups[id].Name}, func(h *handover) { h.passGroup(id) })
+		}
+	}
+
+	return out
+}
+
+func (s State) heldPositions(of Holder, day org.Date, days termDays) (out []holding) {
+	for _, p := range s.Org.Positions {
+		isOfHolder := p.Person == of.Person || (of.Unit != "" && p.Unit == of.Unit && !s.RemovedPersonIDs[p.Person])
+		if isOfHolder && days.lists(p.Period) && (of.Unit != "" || s.isVacantAfter(p)) {
+			x := s.holdingOfPosition(of, p)
+			x.IsFurtherOffice = of.Person != "" && p != s.postInOffice(of.Person, days.proposed)
+			isPost := of.Person != "" && p == s.postInOffice(of.Person, cmp.Or(p.Until, max(p.From, day)))
+			out = append(out, holding{x, func(h *handover) { h.passPosition(p, isPost) }})
 		}
 	}
 

@@ -130,8 +130,7 @@ func (s MeetingData) attendeeLists(sitting record.Sitting) (out attendeeLists) {
 			line.text += " (" + strings.Join(notes, "; ") + ")"
 		}
 
-		isAbsenceStated := a.Member || (sitting.MemberCount == 0 && !a.Unrecorded && !isItemGuest(a.Participant))
-		if !inAudience(a.Participant) || (!a.Attended && !isAbsenceStated) {
+		if !inAudience(a.Participant) || (!a.Attended && !isAbsenceStated(a, sitting)) {
 			continue
 		}
 
@@ -157,6 +156,11 @@ func (s MeetingData) attendeeLists(sitting record.Sitting) (out attendeeLists) {
 	}
 
 	return out
+}
+
+// isAbsenceStated is true for a member. In a meeting without members, it is true for an invitee whose absence is recorded.
+func isAbsenceStated(a record.Attendee, sitting record.Sitting) bool {
+	return a.Member || (sitting.MemberCount == 0 && !a.Unrecorded && !isItemGuest(a.Participant))
 }
 
 // attendanceNotes returns remarks on a person's attendance, such as an absence, a late arrival or attendance by
