@@ -67,9 +67,8 @@ func (m *randomMeeting) checkVoteDocuments() {
 			inMinutes := plainText(decree30.Document{Body: data.voteBlocks(v)})
 
 			verdict := vote.resultSentence(v.Result)
-			stated := verdictInSentence.FindStringSubmatch(inMinutes)
-			if stated != nil && strings.HasPrefix(verdict, capitalize(stated[1]+"thông qua: "+stated[2])) {
-				inMinutes += verdict // the same outcome and figures, in the protocol's words
+			if statesVerdict(inMinutes, verdict) {
+				inMinutes += verdict
 			}
 			inMinutes = presentInSentence.ReplaceAllString(inMinutes, "khi biểu quyết $1, tổng số thành viên $2")
 			inMinutes = againstInSentence.ReplaceAllString(inMinutes, "$2 $1")
@@ -129,4 +128,16 @@ func signingSecretary(data MeetingData, sitting int) string {
 	return left.Name
 }
 
-var verdictInSentence = regexp.MustCompile(`Nội dung (không |)được thông qua \D+(\d+/\d+ [^,(]+)`)
+var verdictInSentence = regexp.MustCompile(`Nội dung (không |)được thông qua (\D+)((\d+)/\d+ [^,(]+)`)
+
+// statesVerdict reports whether a sentence of the minutes has the outcome and the figures of a protocol's verdict.
+func statesVerdict(minutes, verdict string) bool {
+	m := verdictInSentence.FindStringSubmatch(minutes)
+	if m == nil {
+		return false
+	}
+
+	figures, hasOutcome := strings.CutPrefix(verdict, capitalize(m[1]+"thông qua: "))
+	isTie := strings.Contains(m[2], "Chủ tịch") && strings.HasPrefix(figures, "số phiếu ngang nhau ("+m[4]+" và "+m[4]+"), Chủ tịch")
+	return hasOutcome && (isTie || strings.HasPrefix(figures, m[3]))
+}
