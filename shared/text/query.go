@@ -9,7 +9,7 @@ import (
 // MaxQueryRunes is the maximum length of a query in runes.
 const MaxQueryRunes = 200
 
-// Fit says how closely a text matches a Query. Smaller values are closer.
+// Fit is the closeness of a match to a Query. Smaller values are closer.
 type Fit int
 
 // The fits, from the closest.

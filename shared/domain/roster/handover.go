@@ -167,7 +167,7 @@ func (s State) heldPositions(of Holder, day org.Date, days termDays) (out []hold
 	return out
 }
 
-// termDays says which of a person's terms a handover is about.
+// termDays holds the days that select the terms which a handover lists and proposes.
 type termDays struct {
 	// current is today, or the last day of a person who has left. previous is the day before they last succeeded somebody, or empty.
 	current, previous org.Date

@@ -35,7 +35,7 @@ func SearchHitLabel(h protocol.MeetingHit) string {
 	return JoinWithDots(FitLabel(h.Fit), item, place, datefmt.Day(h.Day))
 }
 
-// FitLabel says how a match differs from what was typed. It is "" for an exact one.
+// FitLabel returns the label of an inexact match, or "" for an exact one.
 func FitLabel(fit text.Fit) string {
 	switch fit {
 	case text.NearFit:

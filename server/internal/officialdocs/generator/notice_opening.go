@@ -214,7 +214,7 @@ func joinWithAnd(parts []string) string {
 	return strings.Join(parts[:len(parts)-1], ", ") + " và " + parts[len(parts)-1]
 }
 
-// agendaVerbs matches the words with which an item's title says what the meeting is to do with its subject.
+// agendaVerbs matches the leading verbs of an agenda title, such as "cho ý kiến về".
 var agendaVerbs = regexp.MustCompile(`^((nghe|xem xét|thảo luận|(cho|xin|lấy|góp) ý kiến|thông qua)(,| và)? )*((tờ trình )?về |đối với )?`)
 
 // aboutTitle returns a title in the form of a notice's heading: "Về kế hoạch …".
