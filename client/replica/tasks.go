@@ -106,8 +106,8 @@ func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error)
 // partyFromRoster returns p with the person's details filled in from the cached roster, as the server does when it
 // receives a command.
 func (r *Replica) partyFromRoster(p task.Party) task.Party {
-	if from, ok := r.roster.People[p.Person]; ok {
-		return task.PartyOf(r.roster, from.ID)
+	if complete, ok := task.CompleteAssignee(r.roster, p); ok {
+		return complete
 	}
 	return p
 }

@@ -147,6 +147,8 @@ type TaskFilter struct {
 	Task, Assigner, Person, Meeting string
 	// OnlyOpen excludes finished tasks.
 	OnlyOpen bool
+	// ChangedSince excludes the tasks that last changed before it.
+	ChangedSince time.Time
 }
 
 // LoadResult is the result of Log.Load.

@@ -106,13 +106,16 @@ func (t *Tasks) keepForPublicReview(ctx context.Context, tasks []task.Task, quer
 	})
 }
 
-// OfMeeting lists the tasks that come from a meeting, without their progress history. It checks no permissions.
+// OfMeeting lists the tasks that come from a meeting, without their progress history and without the later periods of those that
+// repeat. It checks no permissions.
 func (t *Tasks) OfMeeting(ctx context.Context, id string) ([]task.Task, error) {
 	rows, err := t.log.Tasks(ctx, TaskFilter{Meeting: id})
 	if err != nil {
 		return nil, err
 	}
-	return DecodeTasks(rows)
+
+	all, err := DecodeTasks(rows)
+	return slices.DeleteFunc(all, func(found task.Task) bool { return found.Repeat.Period > 0 }), err
 }
 
 // AssignedAtMeeting lists the top-level tasks from a meeting that are not withdrawn. It checks no permissions.

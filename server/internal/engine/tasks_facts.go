@@ -1,12 +1,15 @@
 package engine
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"log/slog"
 	"slices"
+
+	"github.com/google/uuid"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -108,7 +111,7 @@ func (r *taskResolver) fillTrustedTaskFields(ctx context.Context, person roster.
 		if c.Assigner.IsZero() {
 			c.Assigner.Person = person.ID
 		}
-		if err := r.fillPartiesFromRoster("people", &c.Assigner, &c.Assignee); err != nil {
+		if err := cmp.Or(r.fillPartiesFromRoster("people", &c.Assigner), r.fillAssignee("people", &c.Assignee)); err != nil {
 			return c, err
 		}
 		if c.Helpers, err = r.fillHelpersFromRoster(c.Helpers); err != nil {
@@ -116,7 +119,7 @@ func (r *taskResolver) fillTrustedTaskFields(ctx context.Context, person roster.
 		}
 		return c, cmp.Or(r.checkPartiesInOffice(c), r.checkTaskSourceVisible(ctx, person.ID, c.Source))
 	case task.Reassign:
-		err = r.fillPartiesFromRoster("to", &c.To)
+		err = r.fillAssignee("to", &c.To)
 		return c, cmp.Or(err, r.checkMayTakeWork("to", c.To))
 	case task.Amend:
 		c.Helpers, err = r.fillHelpersFromRoster(c.Helpers)
@@ -142,7 +145,7 @@ func (r *taskResolver) checkPartiesInOffice(c task.Assign) error {
 }
 
 func (r *taskResolver) checkMayTakeWork(field string, parties ...task.Party) error {
-	if slices.ContainsFunc(parties, func(p task.Party) bool { return !r.standing(p.Person).MayTakeWork() }) {
+	if slices.ContainsFunc(parties, func(p task.Party) bool { return p.Person != "" && !r.standing(p.Person).MayTakeWork() }) {
 		return &meeting.Refusal{Code: meeting.OutOfOffice, What: field}
 	}
 	return nil
@@ -182,6 +185,20 @@ func (r *taskResolver) fillPartiesFromRoster(field string, parties ...*task.Part
 		*p = task.PartyOf(room, person.ID)
 	}
 
+	return nil
+}
+
+// fillAssignee is like fillPartiesFromRoster, and also accepts a unit or a name.
+func (r *taskResolver) fillAssignee(field string, p *task.Party) error {
+	if p.Person != "" {
+		return r.fillPartiesFromRoster(field, p)
+	}
+
+	complete, ok := task.CompleteAssignee(r.room(), *p)
+	if !ok {
+		return &meeting.Refusal{Code: meeting.NotFound, What: field}
+	}
+	*p = complete
 	return nil
 }
 
@@ -263,7 +280,7 @@ func (t *Tasks) markPersonRemovedInOpenTasks(person roster.PersonID) error {
 
 	for _, row := range rows {
 		removal := task.RemovePerson{Ref: task.Ref{Task: task.ID(row.TaskID)}, Person: person}
-		if err := t.executeByServer(context.Background(), "", removal); err != nil {
+		if err := t.executeByServer(context.Background(), task.Actor{}, removal); err != nil {
 			return err
 		}
 	}
@@ -279,9 +296,10 @@ func (t *Tasks) runInBackground(f func()) {
 	})
 }
 
-// executeByServer executes one of the server's own commands in the name of a person, who may be "". A refusal is a *meeting.Refusal.
-func (t *Tasks) executeByServer(ctx context.Context, by roster.PersonID, c task.Command) error {
-	cmd := resolvedTaskCommand{actor: task.Actor{Person: by, IsServer: true}, commandAsReceived: c, commandWithServerData: c}
+// executeByServer executes one of the server's own commands for an actor, who may be zero. A refusal is a *meeting.Refusal.
+func (t *Tasks) executeByServer(ctx context.Context, actor task.Actor, c task.Command) error {
+	actor.IsServer = true
+	cmd := resolvedTaskCommand{actor: actor, commandAsReceived: c, commandWithServerData: c}
 	return t.store.exclusively(ctx, func() error {
 		r, err := t.execute(ctx, CommandKey{}, cmd)
 		if err == nil && r.Code != "" {
@@ -340,6 +358,40 @@ func (t *Tasks) ListOpen(ctx context.Context) ([]task.Task, error) {
 	}
 
 	return open, err
+}
+
+// Recur creates the task of the current period for each series whose latest task has passed its period (SPEC [Z14]). It must not be
+// called concurrently.
+func (t *Tasks) Recur(ctx context.Context) error {
+	rows, err := t.log.Tasks(ctx, TaskFilter{})
+	if err != nil {
+		return err
+	}
+
+	openByAssigner := map[task.PersonID]int{}
+	for _, row := range rows {
+		if !row.Finished {
+			openByAssigner[task.PersonID(row.AssignerID)]++
+		}
+	}
+
+	repeating, err := DecodeTasks(slices.DeleteFunc(rows, func(row TaskRow) bool { return !bytes.Contains(row.Body, []byte(`"repeat":`)) }))
+	if err != nil {
+		return err
+	}
+
+	for _, c := range task.DueRecurrences(repeating, t.DaysOff(), t.clock.Earliest()) {
+		c.Task = task.ID(uuid.NewString())
+		actor := task.Actor{OpenTasks: openByAssigner[c.Previous.Assigner.Person]}
+		err := t.executeByServer(ctx, actor, c)
+		if _, isRefused := errors.AsType[*meeting.Refusal](err); isRefused {
+			slog.Warn("a repeating task is not assigned again, because its assigner has too many unfinished tasks", "task", c.Previous.ID)
+		} else if err != nil {
+			return err
+		}
+	}
+
+	return nil
 }
 
 // DaysOff returns the room's holiday calendar, used to count working days.

@@ -37,6 +37,11 @@ func (t Task) apply(e Event) Task {
 		t = body.apply(t, &step)
 	}
 
+	switch e.Body.(type) {
+	case Answered, DueSet, Reassigned, Returned, Declined, TaskWithdrawn:
+		t.Instruction = Instruction{Kind: step.Kind, By: e.By, At: e.At}
+	}
+
 	return t.appendHistoryStep(step)
 }
 

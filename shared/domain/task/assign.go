@@ -21,6 +21,12 @@ type Assign struct {
 	Source      Source    `json:"source,omitzero"`
 	Parent      ID        `json:"parent,omitempty"`
 	IssuedAt    time.Time `json:"issued_at,omitzero"`
+	// Group is an ID that the client chooses. It sends one Assign with it for each assignee (SPEC [Z13]).
+	Group ID `json:"group,omitempty"`
+	// Every makes the task repeat (SPEC [Z14]). It needs a Due, and is not for a subtask.
+	Every Interval `json:"every,omitempty"`
+	// IsImported marks a task from a list that the office kept before. Its Due may have passed.
+	IsImported bool `json:"is_imported,omitempty"`
 }
 
 // Assigned is the first event of every task.
@@ -36,6 +42,9 @@ type Assigned struct {
 	Parent            ID         `json:"parent,omitempty"`
 	Root              ID         `json:"root,omitempty"`
 	AncestorAssigners []PersonID `json:"ancestor_assigners,omitempty"`
+	Group             ID         `json:"group,omitempty"`
+	Repeat            Repeat     `json:"repeat,omitzero"`
+	IsImported        bool       `json:"is_imported,omitempty"`
 }
 
 // SubtaskAssigned records that the assignee created a subtask.
@@ -91,12 +100,18 @@ func (c Assign) decide(d *decision) error {
 
 // normalizeAssign validates the command and returns the event for it.
 func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
-	assigned = Assigned{Ref: c.Ref, Parent: c.Parent, Assigner: c.Assigner}
+	assigned = Assigned{Ref: c.Ref, Parent: c.Parent, Assigner: c.Assigner, Group: c.Group, IsImported: c.IsImported}
 	if assigned.Assigner.IsZero() {
 		assigned.Assigner.Person = d.actor.Person
 	}
 	if !text.ValidID(string(c.Task)) {
 		return assigned, newRefusal(meeting.Invalid, "task")
+	}
+	if c.Group != "" && !text.ValidID(string(c.Group)) {
+		return assigned, newRefusal(meeting.Invalid, "group")
+	}
+	if assigned.Repeat, err = c.firstRepeat(); err != nil {
+		return assigned, err
 	}
 	if assigned.Description, err = cleanText("description", c.Description, 1); err != nil {
 		return assigned, err
@@ -105,7 +120,7 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 		return assigned, err
 	}
 
-	if assigned.Assignee, err = c.Assignee.normalize("assignee"); err != nil {
+	if assigned.Assignee, err = c.Assignee.normalizeAssignee("assignee"); err != nil {
 		return assigned, err
 	}
 	if assigned.Helpers, err = normalizeHelpers(c.Helpers, assigned.Assignee.Person); err != nil {
@@ -116,7 +131,8 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 	}
 
 	// A meeting may be written up after the deadlines that it set.
-	assigned.Due, err = d.checkDueDate(c.Due, c.IssuedAt, c.Source.Meeting != "" && c.Parent == "")
+	mayHavePassed := (c.Source.Meeting != "" || c.IsImported) && c.Parent == ""
+	assigned.Due, err = d.checkDueDate(c.Due, c.IssuedAt, mayHavePassed)
 	return assigned, err
 }
 
@@ -202,6 +218,9 @@ func newTask(e Event, b Assigned) Task {
 		Parent:            b.Parent,
 		Root:              b.Root,
 		AncestorAssigners: b.AncestorAssigners,
+		Group:             b.Group,
+		Repeat:            b.Repeat,
+		IsImported:        b.IsImported,
 		AssignedAt:        e.At,
 		Since:             e.At,
 		UpdatedAt:         e.At,
@@ -270,7 +289,7 @@ func (c Amend) decide(d *decision) error {
 	case !isConclusionInRange || (c.Conclusion > 0 && d.task.Source.Conclusion == 0):
 		return newRefusal(meeting.Invalid, "conclusion")
 	case unmarks:
-	case what == d.task.Description && c.Conclusion <= d.task.Source.Conclusion && slices.EqualFunc(helpers, d.task.Helpers, samePerson):
+	case what == d.task.Description && c.Conclusion <= d.task.Source.Conclusion && slices.EqualFunc(helpers, d.task.Helpers, Party.Is):
 		return nil
 	case d.task.IsFinished() && c.Conclusion < max(d.task.Source.Conclusion, 1):
 		return newRefusal(meeting.BadState, string(d.task.State))

@@ -10,7 +10,7 @@ import (
 
 // ReducerVersion is the version of the logic in Apply. A stored snapshot is ignored if it was written with a different
 // ReducerVersion.
-const ReducerVersion = 3
+const ReducerVersion = 4
 
 // Limits on a task list.
 const (
@@ -152,9 +152,9 @@ func (list *List) evictFinishedTasks() {
 		return
 	}
 
-	if excess := list.finishedCount - maxFinishedTasks; excess > 0 {
-		finished := slices.DeleteFunc(list.sortedByLastChange(), func(t Task) bool { return !t.IsFinished() })
-		for _, t := range finished[:excess] {
+	if list.finishedCount > maxFinishedTasks {
+		finished := list.evictableTasks()
+		for _, t := range finished[:max(len(finished)-maxFinishedTasks, 0)] {
 			list.remove(t.ID)
 		}
 	}
@@ -180,6 +180,18 @@ func (list *List) evictFinishedTasks() {
 		}
 		list.remove(t.ID)
 	}
+}
+
+// evictableTasks returns the finished tasks, least recently changed first. It omits those of a group that still has an unfinished
+// task, because the group's progress counts them.
+func (list *List) evictableTasks() []Task {
+	isOpen := map[string]bool{}
+	for _, t := range list.tasks {
+		if t.Group != "" && !t.IsFinished() {
+			isOpen[t.GroupKey()] = true
+		}
+	}
+	return slices.DeleteFunc(list.sortedByLastChange(), func(t Task) bool { return !t.IsFinished() || isOpen[t.GroupKey()] })
 }
 
 // sortedByLastChange returns the tasks, least recently changed first.

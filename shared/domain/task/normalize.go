@@ -18,8 +18,18 @@ func cleanText(field, s string, minLen int) (string, error) {
 }
 
 func (p Party) normalize(field string) (Party, error) {
-	if !text.ValidID(string(p.Person)) || (p.UnitID != "" && !text.ValidID(string(p.UnitID))) {
+	if p.Person == "" {
 		return p, newRefusal(meeting.Invalid, field)
+	}
+	return p.normalizeAssignee(field)
+}
+
+// normalizeAssignee is like normalize, but accepts a name in place of a person.
+func (p Party) normalizeAssignee(field string) (Party, error) {
+	for _, id := range []string{string(p.Person), string(p.UnitID)} {
+		if id != "" && !text.ValidID(id) {
+			return p, newRefusal(meeting.Invalid, field)
+		}
 	}
 
 	out := Party{Person: p.Person, UnitID: p.UnitID}
@@ -27,17 +37,19 @@ func (p Party) normalize(field string) (Party, error) {
 		to   *string
 		from string
 		most int
-	}{{&out.Name, p.Name, roster.MaxName}, {&out.Position, p.Position, roster.MaxPosition}, {&out.Unit, p.Unit, roster.MaxUnit}} {
+	}{{&out.Name, p.Name, max(roster.MaxName, roster.MaxUnit)}, {&out.Position, p.Position, roster.MaxPosition}, {&out.Unit, p.Unit, roster.MaxUnit}} {
 		var ok bool
 		if *f.to, ok = text.CleanLine(f.from, 0, f.most); !ok {
 			return p, newRefusal(meeting.Invalid, field)
 		}
 	}
 
+	if out.IsZero() {
+		return p, newRefusal(meeting.Invalid, field)
+	}
+
 	return out, nil
 }
-
-func samePerson(a, b Party) bool { return a.Person == b.Person }
 
 // normalizeHelpers validates a list of helpers. It returns the list without duplicates and without the task's assignee.
 func normalizeHelpers(parties []Party, assignee PersonID) ([]Party, error) {
@@ -51,7 +63,7 @@ func normalizeHelpers(parties []Party, assignee PersonID) ([]Party, error) {
 		if err != nil {
 			return nil, err
 		}
-		if p.Person != assignee && !slices.ContainsFunc(out, func(o Party) bool { return samePerson(o, p) }) {
+		if p.Person != assignee && !slices.ContainsFunc(out, p.Is) {
 			out = append(out, p)
 		}
 	}

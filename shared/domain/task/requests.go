@@ -138,7 +138,7 @@ func (c Reassign) decide(d *decision) error {
 		return err
 	}
 
-	to, err := c.To.normalize("to")
+	to, err := c.To.normalizeAssignee("to")
 	if err != nil {
 		return err
 	}
@@ -149,7 +149,7 @@ func (c Reassign) decide(d *decision) error {
 		return newRefusal(meeting.NotAllowed, c.Kind())
 	case d.task.IsFinished():
 		return newRefusal(meeting.BadState, string(d.task.State))
-	case to.Person == d.task.Assignee.Person:
+	case to.Is(d.task.Assignee):
 		return nil
 	case slices.Contains(d.task.AncestorAssigners, to.Person):
 		return newRefusal(meeting.DelegationCycle, "to")
@@ -162,13 +162,13 @@ func (c Reassign) decide(d *decision) error {
 		return nil
 	case d.task.State == Submitted:
 		return newRefusal(meeting.BadState, string(d.task.State))
-	case to.Person == d.task.Assigner.Person || slices.Contains(d.task.FormerAssignees, to.Person):
+	case to.Person == d.task.Assigner.Person || (to.Person != "" && slices.Contains(d.task.FormerAssignees, to.Person)):
 		return newRefusal(meeting.DelegationCycle, "to")
 	case !text.ValidID(string(c.Step)):
 		return newRefusal(meeting.Invalid, "step")
 	case reason == "":
 		return newRefusal(meeting.NeedsReason, "text")
-	case d.task.Reassignment.To.Person == to.Person && d.task.Reassignment.Text == reason:
+	case to.Is(d.task.Reassignment.To) && d.task.Reassignment.Text == reason:
 		return nil
 	}
 
@@ -179,6 +179,9 @@ func (c Reassign) decide(d *decision) error {
 // transferSubtasks runs when a task is reassigned. It makes the new assignee the assigner of the task's unfinished
 // subtasks. The old assignee, who created those subtasks, is no longer involved in the task.
 func (d *decision) transferSubtasks(assignee Party) {
+	if assignee.Person == "" { // nobody could review them
+		assignee = d.task.Assigner
+	}
 	for _, part := range d.list.Subtasks(d.task.ID) {
 		if !part.IsFinished() && part.Assigner.Person != assignee.Person {
 			d.emit(TakenOver{Ref{part.ID}, assignee})

@@ -186,8 +186,7 @@ func (b HandedOver) apply(t Task, step *HistoryStep) Task {
 	case b.From.Unit != "":
 		return t.withParties(func(p Party) Party {
 			if p.UnitID == b.From.Unit {
-				p.UnitID = b.To.UnitID
-				p.Unit = b.To.Unit
+				return p.inUnit(b.To.UnitID, b.To.Unit)
 			}
 			return p
 		})

@@ -45,6 +45,8 @@ type StepID string
 type PersonID = roster.PersonID
 
 // Party is a person involved in a task. It stores the name that the person had when they became involved.
+//
+// An assignee may have no Person (SPEC [Z12]). It is then a unit, whose name is in both Name and Unit, or a person who has only a Name.
 type Party struct {
 	Person   PersonID `json:"person"`
 	Name     string   `json:"name,omitempty"`
@@ -68,12 +70,46 @@ func PartyOf(room roster.State, person PersonID) Party {
 	}
 }
 
+// CompleteAssignee returns the party with the names that the roster has for its person or else its unit. A party with neither keeps
+// only its Name. ok is false if the person or the unit is unknown, or the unit is dissolved.
+func CompleteAssignee(room roster.State, p Party) (complete Party, ok bool) {
+	switch {
+	case p.Person != "":
+		return PartyOf(room, p.Person), room.People[p.Person].ID != ""
+	case p.UnitID != "":
+		unit, exists := room.Org.Units[p.UnitID]
+		return Party{Name: unit.Name, Unit: unit.Name, UnitID: p.UnitID}, exists && !unit.Dissolved
+	}
+	return Party{Name: p.Name}, true
+}
+
+// Is reports whether two parties are the same person or, without a person, the same unit or name.
+func (p Party) Is(other Party) bool {
+	switch {
+	case p.Person != "" || other.Person != "":
+		return p.Person == other.Person
+	case p.UnitID != "" || other.UnitID != "":
+		return p.UnitID == other.UnitID
+	}
+	return p.Name == other.Name
+}
+
+// inUnit returns the party with another unit.
+func (p Party) inUnit(id org.UnitID, name string) Party {
+	p.UnitID = id
+	p.Unit = name
+	if p.Person == "" && id != "" {
+		p.Name = name
+	}
+	return p
+}
+
 // AsOf returns the task as lists show it on a day. Its parties have the present names of their units, and their own names without
 // recorded misspellings. In an unfinished task, a party who has left the office has a RemovedAt.
 func (t Task) AsOf(room roster.State, day org.Date) Task {
 	return t.withParties(func(p Party) Party {
 		p.Name = room.RespellName(p.Person, p.Name)
-		p.Unit = cmp.Or(room.Org.UnitOn(p.UnitID, day).Name, p.Unit)
+		p = p.inUnit(p.UnitID, cmp.Or(room.Org.UnitOn(p.UnitID, day).Name, p.Unit))
 		if standing := room.StandingOn(p.Person, day); standing.LastDay != "" && p.RemovedAt.IsZero() && !t.IsFinished() {
 			p.RemovedAt, _ = time.ParseInLocation(time.DateOnly, string(standing.LastDay.AddDays(1)), workday.VietnamTimeZone)
 		}
@@ -94,7 +130,7 @@ func (t Task) withParties(f func(Party) Party) Task {
 }
 
 // IsZero reports whether the party is unset.
-func (p Party) IsZero() bool { return p.Person == "" }
+func (p Party) IsZero() bool { return p.Person == "" && p.Name == "" }
 
 // Source is the origin of a task. All fields are optional.
 type Source struct {
@@ -159,6 +195,13 @@ type HistoryStep struct {
 	Entry entry.Source `json:"entry,omitzero"`
 }
 
+// Instruction is a step that the assigner's side addressed to those who work on a task.
+type Instruction struct {
+	Kind string    `json:"kind"` // event kind
+	By   PersonID  `json:"by,omitempty"`
+	At   time.Time `json:"at"`
+}
+
 // Task is the state of a task after its last event. It is immutable: Apply never modifies its argument.
 type Task struct {
 	ID          ID     `json:"id"`
@@ -176,6 +219,12 @@ type Task struct {
 	Parent            ID         `json:"parent,omitempty"`
 	Root              ID         `json:"root,omitempty"`
 	AncestorAssigners []PersonID `json:"ancestor_assigners,omitempty"`
+
+	// Group is shared by the tasks that were given to several assignees at once; see Task.GroupKey.
+	Group  ID     `json:"group,omitempty"`
+	Repeat Repeat `json:"repeat,omitzero"`
+	// IsImported is true for a task from a list that the office kept before.
+	IsImported bool `json:"is_imported,omitempty"`
 
 	AssignedAt time.Time `json:"assigned_at"`
 	State      State     `json:"state,omitempty"`
@@ -198,6 +247,8 @@ type Task struct {
 	FormerAssignees []PersonID `json:"former_assignees,omitempty"`
 	// Result is the assignee's latest report that the task is done, which somebody may have entered for them.
 	Result HistoryStep `json:"result,omitzero"`
+	// Instruction is the latest message, new due date, reassignment, return, refusal or withdrawal. It is zero if there was none.
+	Instruction Instruction `json:"instruction,omitzero"`
 	// Rules holds the reminder rules that the assigner set. Nil means that the room's rules apply.
 	Rules *ReminderRules `json:"rules,omitempty"`
 	// Steps holds the most recent entries of the task's history. The event log has the full history.
@@ -227,17 +278,14 @@ func (t Task) Involves(who PersonID) bool {
 
 // InvolvedPeople returns the sorted IDs of everyone involved in the task.
 func (t Task) InvolvedPeople() []PersonID {
-	out := []PersonID{t.Assigner.Person, t.Assignee.Person}
-	if t.Clerk != "" {
-		out = append(out, t.Clerk)
-	}
+	out := []PersonID{t.Assigner.Person, t.Assignee.Person, t.Clerk}
 
 	for _, p := range t.Helpers {
 		out = append(out, p.Person)
 	}
 
 	slices.Sort(out)
-	return slices.Compact(out)
+	return slices.DeleteFunc(slices.Compact(out), func(who PersonID) bool { return who == "" })
 }
 
 // countRecentSteps returns the number of history entries that the person added during the last rateLimitWindow before

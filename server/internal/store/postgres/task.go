@@ -76,6 +76,10 @@ func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 	if filter.OnlyOpen {
 		b.WriteString(` AND NOT finished`)
 	}
+	if !filter.ChangedSince.IsZero() {
+		args = append(args, filter.ChangedSince.UnixMilli())
+		fmt.Fprintf(&b, ` AND changed_at >= $%d`, len(args))
+	}
 
 	b.WriteString(` ORDER BY id`)
 	return b.String(), args

@@ -113,6 +113,10 @@ func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 	if filter.OnlyOpen {
 		b.WriteString(` AND t.finished = 0`)
 	}
+	if !filter.ChangedSince.IsZero() {
+		b.WriteString(` AND t.changed_at >= ?`)
+		args = append(args, filter.ChangedSince.UnixMilli())
+	}
 
 	return b.String(), args
 }
