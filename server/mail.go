@@ -8,25 +8,25 @@ import (
 	"os"
 	"strings"
 
-	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/notify/reminder"
+	"phonghop/server/internal/notify/sendqueue"
+	"phonghop/server/internal/notify/webhook"
 )
 
 // mailConfig returns the SMTP sender and the From address. The sender is nil if --smtp is not set.
-func (c serveCommand) mailConfig() (*mailqueue.SMTP, mail.Address, error) {
+func (c serveCommand) mailConfig() (*sendqueue.SMTP, mail.Address, error) {
 	if c.SMTPAddr == "" {
 		return nil, mail.Address{}, nil
 	}
 
 	from, err := mail.ParseAddress(c.MailFrom)
-	if err != nil || !mailqueue.IsAddress(from.Address) {
+	if err != nil || !sendqueue.IsAddress(from.Address) {
 		return nil, mail.Address{}, fmt.Errorf("--mail-from %q is not an e-mail address such as vanphong@example.vn", c.MailFrom)
 	}
-	if c.SMTPGreeting != "" && !mailqueue.IsGreeting(c.SMTPGreeting) {
+	if c.SMTPGreeting != "" && !sendqueue.IsGreeting(c.SMTPGreeting) {
 		return nil, mail.Address{}, fmt.Errorf("--smtp-greeting %q is not a full host name such as hop.example.vn", c.SMTPGreeting)
 	}
 
-	out := &mailqueue.SMTP{User: c.SMTPUser, Password: c.SMTPPassword, Greeting: c.SMTPGreeting}
+	out := &sendqueue.SMTP{User: c.SMTPUser, Password: c.SMTPPassword, Greeting: c.SMTPGreeting}
 	if out.Host, out.Port, err = net.SplitHostPort(c.SMTPAddr); err != nil || out.Host == "" || out.Port == "" {
 		return nil, mail.Address{}, fmt.Errorf("--smtp %q is not a host:port such as mail.example.vn:587", c.SMTPAddr)
 	}
@@ -49,11 +49,11 @@ func (c serveCommand) mailConfig() (*mailqueue.SMTP, mail.Address, error) {
 }
 
 // newReminderWebhook returns the webhook for task reminders, or nil if --hook is not set.
-func (c serveCommand) newReminderWebhook() (*reminder.Webhook, error) {
+func (c serveCommand) newReminderWebhook() (*webhook.Reminders, error) {
 	if c.WebhookURL == "" {
 		return nil, nil
 	}
-	out, err := reminder.NewWebhook(c.WebhookURL, c.WebhookSecret)
+	out, err := webhook.NewReminders(c.WebhookURL, c.WebhookSecret)
 	if err != nil {
 		return nil, fmt.Errorf("--hook: %w", err)
 	}

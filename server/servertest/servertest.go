@@ -24,10 +24,9 @@ import (
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/pdf"
 	"phonghop/server/internal/jobs"
-	"phonghop/server/internal/notify/distribution"
-	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/notify/mailqueue/smtptest"
-	"phonghop/server/internal/notify/reminder"
+	"phonghop/server/internal/notify/sendqueue"
+	"phonghop/server/internal/notify/sendqueue/smtptest"
+	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/blob"
@@ -63,6 +62,12 @@ type Room struct {
 	// Start.
 	SMTPServer  smtptest.Server
 	WithoutMail bool
+	// SendsNotices makes the room queue notices and reminders by itself after the next Start. Otherwise it does so only in Start and in
+	// DeliverNotices, so that a test decides when.
+	SendsNotices bool
+	// PublicURL is the address that messages link to, or "". ReminderWebhook may be nil. Both take effect at the next Start.
+	PublicURL       string
+	ReminderWebhook *webhook.Reminders
 	// WithOCR makes the room find RecognizedText on scanned pages after the next Start.
 	WithOCR bool
 	// OCRText, if set, is found instead of RecognizedText.
@@ -87,9 +92,8 @@ type Room struct {
 	serveDone  chan struct{}
 	stopJobs   func()
 	clocks
-	settings     reminder.Settings
 	officialDocs *officialdocs.Service
-	mailQueue    *mailqueue.Service
+	messaging    *app.Messaging
 }
 
 // IDs of the people in a new room, and their common PIN.
@@ -150,7 +154,6 @@ func NewOn(t testing.TB, network *Network, middleware func(http.Handler) http.Ha
 		r.middleware = middleware
 	})
 	r.Query = db.Query(context.Background())
-	r.settings = db
 
 	return r
 }
@@ -174,7 +177,6 @@ func OpenSQLite(t testing.TB, dir string, now time.Time) *Room {
 	db := sqlitetest.Open(t, dir)
 	r := newRoom(t, dir, now, sqliteStores(db))
 	r.Query = db.Query(context.Background())
-	r.settings = db
 	return r
 }
 
@@ -295,12 +297,10 @@ func (r *Room) Start() {
 	}
 
 	metrics := prometheus.NewRegistry()
-	mailQueue := r.newMailQueue()
-	r.mailQueue = mailQueue
+	r.openMessaging()
+	mailQueue := r.messaging.Queue
 	ctx, cancel := context.WithCancel(context.Background())
-	mailings := distribution.Service{Registry: r.services.Registry, Gate: r.services.Gate, Mail: mailQueue}
-	mailQueue.CheckBeforeSending(mailings.IsCurrent)
-	for _, job := range mailings.Jobs() { // only once, so that a test decides when they run
+	for _, job := range r.messaging.QueueingJobs() {
 		if err := job.Run(ctx); err != nil {
 			r.deps.Logger.Error("cannot queue e-mails", "err", err)
 		}
@@ -336,6 +336,8 @@ func (r *Room) Start() {
 		Documents:         r.services.Documents,
 		Notes:             r.services.Notes,
 		Mail:              mailQueue,
+		Notices:           r.messaging.Notices,
+		ReplyLinks:        r.services.ReplyLinks,
 		Annotator:         r.annotator(),
 		Ballots:           r.services.Ballots,
 		RoomID:            r.ID,
@@ -373,9 +375,13 @@ func (r *Room) Start() {
 		r.services.Gate.LAN.Job(),
 		webhooks.Job(),
 		figures.Job(),
-		mailQueue.Job(),
 		r.services.Registry.PollAudienceJob(),
 	}, r.services.Erasure.Jobs()...)
+	background = append(background, mailQueue.Jobs()...)
+	if r.SendsNotices {
+		background = append(background, r.messaging.QueueingJobs()...)
+	}
+
 	runner := r.services.NewJobRunner(r.deps.Logger)
 	running.Go(func() { runner.Run(ctx, background...) })
 
@@ -418,27 +424,19 @@ func (r *Room) annotator() api.Annotator {
 	return Renderer{BeforeAnnotate: r.runAnnotateHook}
 }
 
-func (r *Room) newMailQueue() *mailqueue.Service {
+func (r *Room) openMessaging() {
 	r.t.Helper()
-	mailQueue := mailqueue.New(mailqueue.Config{
-		Store:          r.services.Mail,
-		KV:             r.services.KV,
-		From:           mail.Address{Name: "Văn phòng"},
-		Now:            r.services.Clock.Now,
-		IsClockInDoubt: r.services.Clock.IsInDoubt,
-		Hold:           r.services.Restore,
-		Log:            r.deps.Logger,
-	})
+	url := r.PublicURL
+	queue := sendqueue.Config{From: mail.Address{Name: "Văn phòng"}, RoomURL: func() string { return url }, Log: r.deps.Logger}
 	if !r.WithoutMail {
-		mailQueue.Fixed = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}
-		mailQueue.From.Address = "vanphong@hailam.gov.vn"
+		queue.Fixed = &sendqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}
+		queue.From.Address = "vanphong@hailam.gov.vn"
 	}
 
-	if err := mailQueue.LoadSettings(context.Background()); err != nil {
+	var err error
+	if r.messaging, err = r.services.OpenMessaging(context.Background(), r.ID, queue, r.ReminderWebhook); err != nil {
 		r.t.Fatal(err)
 	}
-
-	return mailQueue
 }
 
 func (r *Room) serve(server *http.Server) {
@@ -518,7 +516,7 @@ func (r *Room) SetLogger(log *slog.Logger) { r.deps.Logger = log }
 // SetMailServerDown makes SMTPServer refuse connections, or accept them again. The queued e-mails are tried at once.
 func (r *Room) SetMailServerDown(isDown bool) {
 	r.SMTPServer.Set(func(s *smtptest.Server) { s.RefusesConnections = isDown })
-	r.mailQueue.RetryNow()
+	r.messaging.Queue.RetryNow()
 }
 
 // DropConnections resets all connections, as a network failure would.

@@ -61,7 +61,7 @@ type (
 		// IsSignedOutdated is true if an invitation was issued, and no longer says what the meeting's plan does.
 		IsSignedOutdated bool `json:"is_signed_outdated,omitempty"`
 
-		Mail      bool      `json:"mail,omitempty"`      // the room can send e-mail
+		Mail      bool      `json:"mail,omitempty"`      // the room can send e-mail or SMS
 		Withdrawn bool      `json:"withdrawn,omitempty"` // a cancellation was sent to everyone
 		Due       int       `json:"due,omitempty"`       // number of people who would be e-mailed now
 		Text      string    `json:"text"`                // text to paste into an SMS or a chat
@@ -88,13 +88,15 @@ type (
 	Invitee struct {
 		Person      roster.PersonID `json:"person"`
 		Name        string          `json:"name"`
-		Mail        string          `json:"mail,omitempty"` // address for the next e-mail
+		Mail        string          `json:"mail,omitempty"` // address for the next e-mail, or else the number for the next SMS
 		Phone       string          `json:"phone,omitempty"`
 		State       string          `json:"state,omitempty"`        // state of the last e-mail, such as EmailWaiting
 		At          time.Time       `json:"at,omitzero"`            // when State was reached
 		Outdated    bool            `json:"outdated,omitempty"`     // the person holds an old version; see Changes
 		Code        string          `json:"code,omitempty"`         // why it was refused or is still queued, such as MailNoMailbox
 		ServerReply string          `json:"server_reply,omitempty"` // the mail server's reply text
+		// Channel is BySMS if State is that of an SMS, because the person got no e-mail.
+		Channel Channel `json:"channel,omitempty"`
 		// Changes lists what has changed since the version that the person holds, such as ChangedTime.
 		Changes []string `json:"changes,omitempty"`
 		// Copy is the form in which the person holds the invitation, if no e-mail has reached them.

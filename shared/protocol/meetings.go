@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/org"
 )
 
@@ -42,8 +43,13 @@ type (
 		// AwaitedHandovers lists, for an administrator, the people who have left and the dissolved units for whom a meeting or a task
 		// still waits. It has at most MaxAwaitedHandovers entries.
 		AwaitedHandovers []AwaitedHandover `json:"awaited_handovers,omitempty"`
-		// UnitInvitations counts the upcoming invitations for which the caller's units have named nobody.
+		// UnitInvitations counts the upcoming invitations for which the caller's units, or those below them, have named nobody.
 		UnitInvitations int `json:"unit_invitations,omitempty"`
+		// Owed lists what the caller owes in meetings and polls, without other people (SPEC [N1]). A device derives the obligations of
+		// tasks from its own stream.
+		Owed []obligation.Obligation `json:"owed,omitempty"`
+		// Reminded has the time of each reminder, also of a task, that the caller has not opened yet.
+		Reminded map[obligation.ID]time.Time `json:"reminded,omitempty"`
 		// ExportRequests counts the requests to export the office that wait for the caller's approval.
 		ExportRequests int `json:"export_requests,omitempty"`
 		// RoomRequests lists the other rooms that wait for the caller's consent to add them, oldest first.

@@ -12,7 +12,6 @@ import (
 	"phonghop/server/internal/auth/secretkey"
 	"phonghop/server/internal/engine/keyring"
 	"phonghop/server/internal/files/sandbox"
-	"phonghop/server/internal/notify/reminder"
 	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
@@ -49,7 +48,6 @@ type RoomStorageLocation struct {
 
 // database is the part of a database that DataDir uses directly, and not through a store interface.
 type database interface {
-	reminder.Settings
 	RoomID(ctx context.Context) (string, error)
 	Monitor(ctx context.Context) error
 	Close() error

@@ -36,7 +36,7 @@ func (s *Server) doctorConfig() doctor.Config {
 		},
 		DamagedDocuments:   func() int { return len(s.dataDir.Documents.DamagedHashes()) },
 		LastPostgresBackup: s.dataDir.lastPostgresBackup(),
-		Mail:               s.mail,
+		Mail:               s.messaging.Queue,
 		Jobs:               s.jobs.Status,
 		HasRemoteClient:    s.hasRemoteClientConnected.Load,
 	}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"phonghop/server/internal/jobs"
-	"phonghop/server/internal/notify/distribution"
 )
 
 // NewJobRunner returns a runner that follows the room's clock and sittings.
@@ -16,9 +15,6 @@ func (s *Services) NewJobRunner(log *slog.Logger) *jobs.Runner {
 // backgroundJobs lists the jobs of a running server. Backups are not among them, because they continue after the server has stopped.
 func (s *Server) backgroundJobs() []jobs.Job {
 	room := s.dataDir
-	mailings := distribution.Service{Registry: room.Registry, Gate: room.Gate, Mail: s.mail}
-	s.mail.CheckBeforeSending(mailings.IsCurrent)
-
 	all := []jobs.Job{
 		{Name: "search-cache", Run: room.Registry.SearchIndex().WarmSearchCache},
 		{Name: "certificate-expiry", Every: 24 * time.Hour, Run: s.warnOfCertificateExpiry},
@@ -28,16 +24,13 @@ func (s *Server) backgroundJobs() []jobs.Job {
 		room.Documents.RecognitionJob(room.Registry.Meetings().UrgentFiles),
 		room.logChecker.job(),
 		s.identityProvider.Job(),
-		s.mail.Job(),
 		s.statistics.Job(),
 		s.webhooks.Job(),
 	}
 	all = append(all, room.accountJobs()...)
 	all = append(all, room.Erasure.Jobs()...)
-	all = append(all, mailings.Jobs()...)
-	for _, reminders := range room.newReminderServices(s.mail, s.options.ReminderWebhook) {
-		all = append(all, reminders.Job())
-	}
+	all = append(all, s.messaging.Queue.Jobs()...)
+	all = append(all, s.messaging.QueueingJobs()...)
 
 	if s.options.AnnounceMDNS && !s.options.Cluster.HostOnly { // mDNS announces IP addresses
 		all = append(all, jobs.Job{Name: "mdns", Run: s.announceOverMDNS})

@@ -3,7 +3,7 @@ package app
 import (
 	"log/slog"
 
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/statistics"
@@ -12,7 +12,7 @@ import (
 
 // NewOfficialDocs creates the room's service for official documents. Call it once, before the job of mail starts.
 func (s *Services) NewOfficialDocs(
-	mail *mailqueue.Service,
+	mail *sendqueue.Service,
 	figures *statistics.Service,
 	worker signing.Worker,
 	log *slog.Logger,
@@ -29,6 +29,7 @@ func (s *Services) NewOfficialDocs(
 		Worker:     worker,
 		KV:         s.KV,
 		Mail:       mail,
+		Links:      s.ReplyLinks,
 		Statistics: figures,
 		Restore:    s.Restore,
 		AuditLog:   s.AuditLog,
@@ -41,6 +42,6 @@ func (s *Services) NewOfficialDocs(
 
 // NewOfflineOfficialDocs is like NewOfficialDocs for a room that is not being served. The service sends no e-mail.
 func (f *DataDir) NewOfflineOfficialDocs(programVersion string, log *slog.Logger) (*officialdocs.Service, error) {
-	mail := mailqueue.New(mailqueue.Config{Store: f.Mail, KV: f.KV, Now: f.Clock.Now, Log: log})
+	mail := sendqueue.New(sendqueue.Config{Store: f.Mail, KV: f.KV, Now: f.Clock.Now, Log: log})
 	return f.NewOfficialDocs(mail, statistics.New(f.Registry, f.KV, programVersion), f.documentTools.pdfPool, log)
 }

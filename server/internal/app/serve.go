@@ -25,8 +25,7 @@ import (
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/jobs"
-	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/notify/reminder"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/ops/doctor"
@@ -44,24 +43,24 @@ import (
 
 // Options configures a Server.
 type Options struct {
-	ListenAddr        string            // host:port; an empty host means all IPv4 and IPv6 addresses
-	Listener          net.Listener      // used instead of ListenAddr if set
-	FallbackAddr      func() string     // returns the host:port of another node that serves the room; may be nil
-	Cluster           Cluster           // zero on a single server
-	HostNames         []string          // host names and addresses for devices, best first
-	CertFile, KeyFile string            // PEM files of the institution's certificate; set both or neither
-	ACME              *pki.ACMEConfig   // the institution's ACME CA; may be nil
-	ACMEListenAddr    string            // host:port for ACME HTTP challenges
-	PlainHTTPAddr     string            // host:port for plain HTTP; "" disables it
-	MetricsAddr       string            // host:port for Prometheus metrics over plain HTTP; "" disables it
-	AnnounceMDNS      bool              // announce the room by mDNS
-	MailServer        *mailqueue.SMTP   // nil lets an administrator enter a mail server
-	MailFrom          mail.Address      // the name defaults to the room's
-	ReminderWebhook   *reminder.Webhook // webhook for reminders; may be nil
-	Syslog            *syslog.Config    // receives the audit log; may be nil
-	Backups           *backup.Scheduler // started by the caller after New; nil disables scheduled backups
-	WebClient         pages.WebClient   // the browser client; may be nil
-	ProgramVersion    string            // the server's name and version
+	ListenAddr        string             // host:port; an empty host means all IPv4 and IPv6 addresses
+	Listener          net.Listener       // used instead of ListenAddr if set
+	FallbackAddr      func() string      // returns the host:port of another node that serves the room; may be nil
+	Cluster           Cluster            // zero on a single server
+	HostNames         []string           // host names and addresses for devices, best first
+	CertFile, KeyFile string             // PEM files of the institution's certificate; set both or neither
+	ACME              *pki.ACMEConfig    // the institution's ACME CA; may be nil
+	ACMEListenAddr    string             // host:port for ACME HTTP challenges
+	PlainHTTPAddr     string             // host:port for plain HTTP; "" disables it
+	MetricsAddr       string             // host:port for Prometheus metrics over plain HTTP; "" disables it
+	AnnounceMDNS      bool               // announce the room by mDNS
+	MailServer        *sendqueue.SMTP    // nil lets an administrator enter a mail server
+	MailFrom          mail.Address       // the name defaults to the room's
+	ReminderWebhook   *webhook.Reminders // webhook for reminders; may be nil
+	Syslog            *syslog.Config     // receives the audit log; may be nil
+	Backups           *backup.Scheduler  // started by the caller after New; nil disables scheduled backups
+	WebClient         pages.WebClient    // the browser client; may be nil
+	ProgramVersion    string             // the server's name and version
 	Log               *slog.Logger
 
 	TrustedProxies []netip.Prefix // see web.Config
@@ -95,7 +94,7 @@ type Server struct {
 	web                      *web.Server
 	http                     *http.Server
 	localAddressCache        addressCache
-	mail                     *mailqueue.Service
+	messaging                *Messaging
 	webhooks                 *webhook.Service
 	identityProvider         *identity.Service
 	statistics               *statistics.Service
@@ -124,25 +123,14 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 
 	reg := s.newMetrics()
 	dataDir.setUpMaintenance(reg, options.Backups)
-	roomName := func() string { return dataDir.Registry.Roster().State().Name }
-
-	s.mail = mailqueue.New(mailqueue.Config{
-		Store:          dataDir.Mail,
-		KV:             dataDir.KV,
-		Fixed:          options.MailServer,
-		From:           options.MailFrom,
-		RoomName:       roomName,
-		RoomURL:        s.urlForEmails,
-		Now:            dataDir.Clock.Now,
-		IsClockInDoubt: dataDir.Clock.IsInDoubt,
-		Hold:           dataDir.Restore,
-		Log:            options.Log,
-	})
-	if err := s.mail.LoadSettings(ctx); err != nil {
+	queue := sendqueue.Config{Fixed: options.MailServer, From: options.MailFrom, RoomURL: s.urlForEmails, Log: options.Log}
+	messaging, err := dataDir.OpenMessaging(ctx, dataDir.RoomID, queue, options.ReminderWebhook)
+	if err != nil {
 		return nil, err
 	}
+	s.messaging = messaging
 
-	officialDocs, err := dataDir.NewOfficialDocs(s.mail, s.statistics, dataDir.documentTools.pdfPool, options.Log)
+	officialDocs, err := dataDir.NewOfficialDocs(messaging.Queue, s.statistics, dataDir.documentTools.pdfPool, options.Log)
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +153,9 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Now:               dataDir.Clock.Now,
 		Admission:         dataDir.Admission,
 		OfficialDocs:      officialDocs,
-		Mail:              s.mail,
+		Mail:              messaging.Queue,
+		Notices:           messaging.Notices,
+		ReplyLinks:        dataDir.ReplyLinks,
 		ProgramVersion:    options.ProgramVersion,
 		Directory:         s.clusterDirectoryForAPI(),
 		Fingerprint:       s.tlsIdentity.Fingerprint(),

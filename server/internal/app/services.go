@@ -22,7 +22,8 @@ import (
 	"phonghop/server/internal/files/erasure"
 	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/files/signature/trust"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/replylink"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/store/kvstore"
@@ -43,7 +44,7 @@ type Dependencies struct {
 	Deliveries gate.DeliveryStore
 	Notes      privatenotes.Store
 	Ballots    ballotbox.Store
-	Mail       mailqueue.Store
+	Mail       sendqueue.Store
 	Blobs      document.BlobStore
 	Renderer   document.Renderer
 	// Converter converts other formats to PDF. If it is nil, only PDF files are accepted.
@@ -79,7 +80,7 @@ type Services struct {
 	Documents *document.Service
 	Notes     *privatenotes.Service
 	Ballots   *ballotbox.Service
-	Mail      mailqueue.Store
+	Mail      sendqueue.Store
 	Stats     *engine.Stats
 	Erasure   *erasure.Service
 	// Gate is the way to the content of the Documents.
@@ -87,6 +88,7 @@ type Services struct {
 	Installers *installers.Store
 	Restore    *restorestate.State
 	Admission  *admission.Controller
+	ReplyLinks *replylink.Service
 
 	directory Directory       // nil on a single server
 	secrets   secretkey.Store // is KV
@@ -203,6 +205,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		Installers: installers.NewStore(deps.KV, deps.Blobs, deps.DataDir),
 		Restore:    restored,
 		Admission:  &admission.Controller{},
+		ReplyLinks: &replylink.Service{Registry: registry, KV: deps.KV},
 		directory:  deps.Directory,
 	}
 

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"reflect"
 	"sync/atomic"
 
 	"phonghop/shared/domain/meeting"
@@ -12,6 +13,7 @@ type ChangeSignals struct {
 	summaryChanged       chan struct{}
 	scheduleChanged      chan struct{}
 	closedMeetingChanged chan struct{}
+	obligationsChanged   chan struct{}
 	urgentChangeCount    atomic.Uint64
 }
 
@@ -20,6 +22,7 @@ func newChangeSignals() *ChangeSignals {
 		summaryChanged:       make(chan struct{}, 1),
 		scheduleChanged:      make(chan struct{}, 1),
 		closedMeetingChanged: make(chan struct{}, 1),
+		obligationsChanged:   make(chan struct{}, 1),
 	}
 }
 
@@ -33,6 +36,9 @@ func (s *ChangeSignals) ClosedMeetingChanged() <-chan struct{} { return s.closed
 // ScheduleChanged returns a channel that receives a value after the schedule of a meeting has changed. Several changes
 // may result in one value. There must be only one receiver.
 func (s *ChangeSignals) ScheduleChanged() <-chan struct{} { return s.scheduleChanged }
+
+// ObligationsChanged is like SummaryChanged, for a change of a task or of the obligations of a meeting.
+func (s *ChangeSignals) ObligationsChanged() <-chan struct{} { return s.obligationsChanged }
 
 // UrgentChangeCount counts the commits since Open that need a backup at once: those that paused, adjourned or closed a
 // meeting, or numbered or issued a document.
@@ -49,6 +55,9 @@ func (s *ChangeSignals) entryChanged(previous, current meetingSummaryBody) {
 		s.urgentChangeCount.Add(1)
 	}
 	s.signalByKind(previous, current)
+	if !reflect.DeepEqual(previous.Obligations, current.Obligations) {
+		signal(s.obligationsChanged)
+	}
 	signal(s.summaryChanged)
 }
 

@@ -374,7 +374,7 @@ func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 	summary := a.encodedSummary
 
 	changed := false
-	if a.isSummaryStale || slices.ContainsFunc(b.events, affectsSummary) {
+	if a.isSummaryStale || slices.ContainsFunc(b.events, func(e meeting.Event) bool { return affectsSummary(b.state, e) }) {
 		var err error
 		if summary, err = summaryOf(a.id, b.state); err != nil {
 			return err

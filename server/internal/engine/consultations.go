@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"slices"
 	"time"
 
 	"phonghop/shared/domain/meeting"
@@ -63,21 +62,6 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 	if status.Stage == string(meeting.StageClosed) && len(questions) > 0 {
 		b.Since = questions[0].Closed
 	}
-}
-
-// AwaitingAction returns the sorted IDs of the consultations that wait for answers. It adds the meetings and consultations
-// that wait for an approval or a signature, if they changed after the given time. It checks no permissions.
-func (c *Catalog) AwaitingAction(changedAfter time.Time) (ids []string) {
-	for id, s := range c.all() {
-		stage := meeting.ConsultationStage(s.body.Consultation.Stage)
-		awaitsLeader := stage == meeting.StageSubmitted || slices.ContainsFunc(s.body.OfficialNotices, officialNotices.awaitsLeader)
-		if stage == meeting.StageOpen || (awaitsLeader && s.ChangedAt.After(changedAfter)) {
-			ids = append(ids, id)
-		}
-	}
-
-	slices.Sort(ids)
-	return ids
 }
 
 // AwaitsAnswerFile reports whether the person may upload a file for an answer to any consultation.

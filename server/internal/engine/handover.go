@@ -196,7 +196,8 @@ func (h Handovers) pass(ctx context.Context, by roster.PersonID, c roster.HandOv
 		if c.To.Unit != "" {
 			to = task.Party{UnitID: c.To.Unit, Unit: room.Org.Units[c.To.Unit].Name}
 		}
-		return h.reg.tasks.executeByServer(ctx, task.Actor{Person: by}, task.HandOver{Ref: task.Ref{Task: task.ID(id)}, From: c.From, To: to, Part: x.Kind})
+		handOver := task.HandOver{Ref: task.Ref{Task: task.ID(id)}, From: c.From, To: to, Part: x.Kind}
+		return h.reg.tasks.executeByServer(ctx, task.Actor{Person: by}, handOver)
 	}
 
 	return nil

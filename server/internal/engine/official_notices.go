@@ -29,13 +29,6 @@ type officialNotices struct {
 	NewSigner officialNoticeGroup `json:"new_signer,omitzero"`
 }
 
-// awaitsLeader reports whether anybody is asked to approve or sign the document.
-func (n officialNotices) awaitsLeader() bool {
-	return slices.ContainsFunc(n.Groups, func(g officialNoticeGroup) bool {
-		return g.Notice.Step == official.StepApprove || g.Notice.Step == official.StepSign
-	})
-}
-
 // officialNoticeGroup is a notice and the people who get it, sorted.
 type officialNoticeGroup struct {
 	Notice protocol.OfficialNotice `json:"notice"`

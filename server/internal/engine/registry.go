@@ -166,6 +166,7 @@ func newRegistry(options Options, epoch *LogEpochTracker) *Registry {
 	reg.actors = newActorPool(options, epoch, reg.catalog, cache.removeIfStale)
 	reg.search = &SearchIndex{records: reg.records, actors: reg.actors, catalog: reg.catalog, cache: cache}
 	reg.tasks = newTasks(options, epoch, reg.actors, reg.catalog, reg.search)
+	reg.tasks.changed = reg.signals.obligationsChanged
 	reg.meetings = &MeetingReader{log: options.Log, actors: reg.actors, catalog: reg.catalog, loading: reg.loading}
 	reg.register = &Register{room: options.room, lastSerial: options.LastSerial, actors: reg.actors, catalog: reg.catalog}
 	reg.fileAccess = &FileAccess{

@@ -27,12 +27,25 @@ func (c *Catalog) Schedules() map[string]Schedule {
 
 	out := map[string]Schedule{}
 	for id, s := range c.all() {
-		awaitsSitting := s.body.Phase == string(meeting.Published) || s.body.Phase == string(meeting.Adjourned)
 		isRecentMeeting := s.body.isMeeting() && now.Sub(s.ChangedAt) < recentChangePeriod
-		if isRecentMeeting && (awaitsSitting || s.body.Cancelled != "") {
+		if isRecentMeeting && (s.body.awaitsSitting() || s.body.Cancelled != "") {
 			out[id] = s.body.schedule()
 		}
 	}
 
 	return out
+}
+
+// AwaitingSitting returns the IDs of the meetings that are published or adjourned, in no particular order.
+func (c *Catalog) AwaitingSitting() (ids []string) {
+	for id, s := range c.all() {
+		if s.body.awaitsSitting() {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func (b meetingSummaryBody) awaitsSitting() bool {
+	return b.isMeeting() && (b.Phase == string(meeting.Published) || b.Phase == string(meeting.Adjourned))
 }

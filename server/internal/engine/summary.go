@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -43,6 +44,8 @@ type meetingSummaryBody struct {
 	// UnitInvitations maps each invited unit to the people whom it has named.
 	UnitInvitations map[org.UnitID][]roster.PersonID `json:"unit_invitations,omitempty"`
 	Preparers       preparers                        `json:"preparers,omitzero"`
+	// Obligations is obligation.OfMeeting.
+	Obligations []obligation.Obligation `json:"obligations,omitempty"`
 	// AwaitedHolders is meeting.State.AwaitedHolders.
 	AwaitedHolders []roster.Holder `json:"awaited_holders,omitempty"`
 	// Confidential lists the files that have handling rules.
@@ -83,6 +86,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 		WithOpenObjections: s.SecretariesWithOpenObjections(),
 		UnitInvitations:    unitInvitationsOf(s),
 		Preparers:          preparersOf(s),
+		Obligations:        obligation.OfMeeting(id, s),
 		AwaitedHolders:     s.AwaitedHolders(),
 		Confidential:       confidentialFilesOf(id, s),
 		Content:            contentDigestsOf(s),
@@ -126,15 +130,19 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 // affectsSummary reports whether an event may change the meeting's entry in the meeting list. It returns false for the
 // frequent events of a running meeting. Rebuilding the entry for those events would be slow, because the cost grows
 // with the number of participants.
-func affectsSummary(e meeting.Event) bool {
+func affectsSummary(s meeting.State, e meeting.Event) bool {
 	if kind := e.Stream.Kind; kind == meeting.StreamInk || kind == meeting.StreamSealed || kind == meeting.StreamScript {
 		return false
 	}
 
 	switch e.Body.(type) {
+	case meeting.VoteSeatChanged, meeting.VoterParticipated, meeting.VoteCast:
+		return slices.ContainsFunc(s.Contents[e.Stream.Item].Votes, func(v meeting.Voting) bool {
+			return v.Plan.InAdvance && v.State == meeting.AcceptingBallots
+		})
 	case meeting.PageShown, meeting.PresenterSet, meeting.PresenterRequested, meeting.PresenterRequestCancelled,
 		meeting.FollowersRecalled, meeting.FollowersHeld,
-		meeting.VoteSeatChanged, meeting.VoterParticipated, meeting.VoteCast, meeting.VotersReminded,
+		meeting.VotersReminded,
 		meeting.PresenceRecorded, meeting.SeatAssigned, meeting.AnnouncementMade,
 		meeting.FloorRequested, meeting.FloorRequestCancelled, meeting.FloorRequestMoved, meeting.FloorGiven, meeting.SpeechEnded:
 		return false

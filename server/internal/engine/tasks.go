@@ -32,6 +32,7 @@ type Tasks struct {
 	catalog  *Catalog
 	search   *SearchIndex
 	resolver *taskResolver
+	changed  chan<- struct{} // is signalled after each commit with events
 
 	store      *streamStore[task.List, task.Event]
 	background sync.WaitGroup // background work
@@ -195,6 +196,9 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 		plan.batch.Receipts = []Receipt{r}
 	}
 
+	if len(events) > 0 {
+		defer signal(t.changed)
+	}
 	return r, t.store.commit(plan.batch, plan.changes, nil)
 }
 

@@ -19,9 +19,10 @@ import (
 
 // TaskQuery selects tasks for the task board.
 type TaskQuery struct {
-	MeetingID       string // source meeting; "" matches every task
-	IncludeFinished bool   // also list finished tasks
-	OnlyOwn         bool   // only tasks that involve the person
+	MeetingID       string    // source meeting; "" matches every task
+	IncludeFinished bool      // also list finished tasks
+	OnlyOwn         bool      // only tasks that involve the person
+	ChangedSince    time.Time // only tasks that have changed since, unless it is zero
 	// ForPublicReview selects the tasks whose progress is reviewed in front of everyone at a meeting of kind
 	// MeetingKind. These are the open or recently finished top-level tasks from unrestricted agenda items of meetings
 	// of that kind. All meetings of one kind have the same participants.
@@ -44,6 +45,7 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 	found := map[string]TaskRow{}
 
 	add := func(f TaskFilter, accept func(task.Source) bool) error {
+		f.ChangedSince = query.ChangedSince
 		rows, err := t.log.Tasks(ctx, f)
 		for _, row := range rows {
 			var body struct {

@@ -10,6 +10,7 @@ import (
 	"github.com/google/uuid"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -141,33 +142,11 @@ func (c *Catalog) UnitMeetings(viewer string, filter MeetingFilter) []protocol.U
 	return out
 }
 
-// OpenUnitInvitation is an invitation to a published, upcoming meeting for which a unit has named nobody.
-type OpenUnitInvitation struct {
-	Meeting protocol.MeetingSummary
-	Unit    org.UnitID
-}
-
-// OpenUnitInvitations lists the invitations of all units, in no particular order. It checks no permissions.
-func (c *Catalog) OpenUnitInvitations() (out []OpenUnitInvitation) {
-	today := org.DateOf(c.clock.Now())
-
-	for _, s := range c.all() {
-		for unit, named := range s.body.UnitInvitations {
-			awaitsNames := len(named) == 0 && s.body.Phase == string(meeting.Published)
-			if awaitsNames && (s.body.Starts.IsZero() || org.DateOf(s.body.Starts) >= today) {
-				out = append(out, OpenUnitInvitation{s.body.MeetingSummary, unit})
-			}
-		}
-	}
-
-	return out
-}
-
 // UnansweredUnitInvitations counts the open invitations to the units that person administers.
-func (c *Catalog) UnansweredUnitInvitations(person string) int {
-	structure := c.room().Org
-	return len(slices.DeleteFunc(c.OpenUnitInvitations(), func(i OpenUnitInvitation) bool {
-		return !structure.Administers(roster.PersonID(person), i.Unit)
+func (reg *Registry) UnansweredUnitInvitations(person roster.PersonID) int {
+	structure := reg.catalog.room().Org
+	return len(reg.Obligations(func(o obligation.Obligation) bool {
+		return o.Kind == obligation.Attendees && structure.Administers(person, o.Unit)
 	}))
 }
 

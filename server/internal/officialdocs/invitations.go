@@ -7,7 +7,9 @@ import (
 	"phonghop/server/internal/admission"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/invite"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/replylink"
+	"phonghop/server/internal/notify/sendqueue"
+	"phonghop/server/internal/notify/wording"
 	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
@@ -20,7 +22,7 @@ import (
 type invitationWithDeliveries struct {
 	invite.Invitation
 	people   []invite.Status
-	emails   []mailqueue.Delivery
+	emails   []sendqueue.Delivery
 	copies   invite.Copies
 	contacts map[roster.PersonID]roster.Contact
 
@@ -71,7 +73,13 @@ func (s *Service) loadInvitationHistory(ctx context.Context, id string, state me
 		}
 	}
 
-	if inv.people, inv.Previous, err = invite.RecipientStatuses(state, inv.contacts, inv.emails); err != nil {
+	addressOf := func(who roster.PersonID) string {
+		if !s.Mail.Enabled() { // the secretary may write from her own mailbox
+			return inv.contacts[who].Mail
+		}
+		return s.Mail.AddressOf(who, inv.contacts[who])
+	}
+	if inv.people, inv.Previous, err = invite.RecipientStatuses(state, addressOf, inv.emails); err != nil {
 		return inv, err
 	}
 
@@ -82,11 +90,33 @@ func (s *Service) loadInvitationHistory(ctx context.Context, id string, state me
 }
 
 // linkTo returns the address that opens a meeting in a browser, or "" if the server knows none. It grants no access.
-func (s *Service) linkTo(meetingID string) string {
-	if s.Mail.RoomURL == nil || s.Mail.RoomURL() == "" {
-		return ""
+func (s *Service) linkTo(meetingID string) string { return s.Mail.URL("/#/meeting/" + meetingID) }
+
+// mailInvitations queues one mailing. sender is the secretary whom the recipients should call, or "" for any.
+func (s *Service) mailInvitations(
+	ctx context.Context,
+	sender meeting.PersonID,
+	inv invitationWithDeliveries,
+	mailingID string,
+	recipients []invite.Status,
+) error {
+	inv.WhomToCall = wording.WhomToCall(inv.State, inv.contacts, sender)
+	inv.ReplyURLs = map[meeting.PersonID]string{}
+	for _, p := range recipients {
+		path, err := s.Links.Path(ctx, replylink.Link{Meeting: inv.Meeting, State: inv.State, Person: p.Person})
+		if err != nil {
+			return err
+		}
+		if path != "" {
+			inv.ReplyURLs[p.Person] = s.Mail.URL(path)
+		}
 	}
-	return s.Mail.RoomURL() + "/#/meeting/" + meetingID
+
+	mailing, err := inv.BuildMailing(mailingID, s.Mail.Sender(), recipients)
+	if err != nil {
+		return err
+	}
+	return s.Mail.Send(ctx, mailing)
 }
 
 // invitationCopiesKeyPrefix, followed by a meeting ID, is the storage key of the meeting's invite.Copies.
@@ -222,7 +252,7 @@ func (s *Service) SendInvitations(
 		return out, refuse(meeting.BadState, string(phase))
 	case !text.ValidID(body.ID):
 		return out, invalid("id")
-	case slices.ContainsFunc(inv.emails, func(email mailqueue.Delivery) bool { return email.MailingID == body.ID }):
+	case slices.ContainsFunc(inv.emails, func(email sendqueue.Delivery) bool { return email.MailingID == body.ID }):
 		return s.toProtocolInvitations(inv), nil // a retry of the same request
 	}
 
@@ -254,7 +284,7 @@ func (inv invitationWithDeliveries) hasCurrentEmailWaiting(id roster.PersonID) b
 			return false
 		}
 
-		isWaiting := p.LastDelivery.State == mailqueue.Waiting && p.LastDelivery.Address == p.Address
+		isWaiting := p.LastDelivery.State == sendqueue.Waiting && p.LastDelivery.Address == p.Address
 		isCurrent := p.LastRevision.Cancelled == inv.Revision.Cancelled && len(inv.Revision.ChangesSince(p.LastRevision)) == 0
 		return isWaiting && isCurrent && !p.NeedsEmail(inv.Revision)
 	})
@@ -282,12 +312,7 @@ func (s *Service) queueInvitations(
 	}
 
 	inv.OmitsFile = !isCurrent && hasIssuedInvitation(inv.State) && !inv.attachesUnsigned
-	mailing, err := inv.BuildMailing(mailingID, s.Mail.Sender(), recipients)
-	if err != nil {
-		return err
-	}
-
-	return s.Mail.Send(ctx, mailing)
+	return s.mailInvitations(ctx, caller, inv, mailingID, recipients)
 }
 
 // mailIssuedInvitation sends the due invitations, if the invitation was just issued with e-mail. If the server stops before
@@ -307,7 +332,7 @@ func (s *Service) mailIssuedInvitation(ctx context.Context, caller meeting.Perso
 
 	var recipients []roster.PersonID
 	for _, p := range inv.people { // a queued e-mail has an older file, and is replaced
-		hasQueuedInvitation := p.LastDelivery.State == mailqueue.Waiting && p.OnGuestList && p.Address != ""
+		hasQueuedInvitation := p.LastDelivery.State == sendqueue.Waiting && p.OnGuestList && p.Address != ""
 		if p.NeedsEmail(inv.Revision) || hasQueuedInvitation {
 			recipients = append(recipients, p.Person)
 		}

@@ -11,7 +11,7 @@ import (
 
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/versiondiff"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/faircopy"
 	"phonghop/shared/domain/meeting"
@@ -77,7 +77,7 @@ func (s *Service) wasMailed(ctx context.Context, o openedDocument, v official.Ve
 	}
 
 	deliveries, err := s.Mail.Store.Deliveries(ctx, o.Meeting)
-	return slices.ContainsFunc(deliveries, func(d mailqueue.Delivery) bool { return !d.At.Before(v.Issued.At) }), err
+	return slices.ContainsFunc(deliveries, func(d sendqueue.Delivery) bool { return !d.At.Before(v.Issued.At) }), err
 }
 
 // Import takes a document's own text as the file that the document system has issued. Its letterhead must have the recorded issuer and

@@ -10,10 +10,9 @@ import (
 
 	"phonghop/server/internal/admission"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 // scheduleNoticeKeyPrefix, followed by a meeting ID, is the storage key of the ID of the meeting's last handled change.
@@ -112,29 +111,20 @@ func (s *Service) queueNotices(ctx context.Context, changeID string, inv invitat
 	}
 
 	inv.OmitsFile = hasIssuedInvitation(inv.State)
-	mailing, err := inv.BuildMailing(changeID, s.Mail.Sender(), recipients)
-	if err != nil {
-		return err
-	}
-
-	return s.Mail.Send(ctx, mailing)
+	return s.mailInvitations(ctx, "", inv, changeID, recipients)
 }
 
 // dropOutdatedEmails removes the queued invitations with the old schedule that no notice has replaced.
 func (s *Service) dropOutdatedEmails(ctx context.Context, inv invitationWithDeliveries) error {
-	for _, p := range inv.people {
-		changes := inv.Revision.ChangesSince(p.LastRevision)
-		if p.LastDelivery.State != mailqueue.Waiting || p.LastRevision.Cancelled || len(changes) == 0 {
+	for _, d := range inv.emails {
+		if d.State != sendqueue.Waiting || !inv.IsScheduleOutdated(d) {
 			continue
 		}
 
-		switch changes[0] {
-		case protocol.ChangedCancelled, protocol.ChangedTime, protocol.ChangedPlace:
-			p.LastDelivery.State = mailqueue.Replaced
-			p.LastDelivery.At = inv.At
-			if err := s.Mail.Store.SaveOutcome(ctx, p.LastDelivery); err != nil {
-				return err
-			}
+		d.State = sendqueue.Replaced
+		d.At = inv.At
+		if err := s.Mail.Store.SaveOutcome(ctx, d); err != nil {
+			return err
 		}
 	}
 

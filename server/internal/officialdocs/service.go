@@ -14,7 +14,8 @@ import (
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/notify/distribution"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/replylink"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/statistics"
@@ -31,7 +32,8 @@ type Config struct {
 	Gate       *gate.Gate
 	Worker     signing.Worker
 	KV         kvstore.Store
-	Mail       *mailqueue.Service
+	Mail       *sendqueue.Service
+	Links      *replylink.Service
 	Statistics *statistics.Service
 	Restore    *restorestate.State
 	AuditLog   *audit.Log
@@ -72,6 +74,7 @@ func New(c Config) *Service {
 		attemptByPerson:  map[meeting.PersonID]*signingAttempt{},
 		proposedBySender: map[meeting.PersonID]roster.Certificate{},
 	}
+	c.Mail.BeforeSending(s.distribution.CheckAttachments)
 	c.Mail.UpdateBeforeSending(s.announceScheduleChanges, c.Registry.Signals().ScheduleChanged())
 	return s
 }

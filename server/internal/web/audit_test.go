@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/attendance"
@@ -155,10 +155,10 @@ func TestMailedAttachmentsAreAudited(t *testing.T) { // [H70]
 	r := servertest.New(t)
 	log := watchAuditLog(t, r)
 	trail := audittrail.Trail{Log: r.Services().AuditLog}
-	mailing := mailqueue.Mailing{
+	mailing := sendqueue.Mailing{
 		ID:          "m1",
-		Attachments: []mailqueue.Attachment{{Name: "giay-moi.pdf"}},
-		Emails:      []mailqueue.Email{{Person: servertest.Chair}, {Person: servertest.Guest, NoAttachments: true}},
+		Attachments: []sendqueue.Attachment{{Name: "giay-moi.pdf"}},
+		Messages:    []sendqueue.Message{{Person: servertest.Chair}, {Person: servertest.Guest, NoAttachments: true}},
 	}
 
 	trail.RecordMailing(t.Context(), mailing)

@@ -317,9 +317,10 @@ func TestWrongClockLocksNoGuestAndSendsNoReminder(t *testing.T) { // [E13] [U15]
 		Due:         f.room.Now().Add(9 * oneDay).Format(time.DateOnly),
 	})
 
-	f.room.SendReminders()
+	f.room.SetAddresses()
+	f.room.DeliverNotices()
 	restartWithClockError(f.room, time.Hour, 21*oneDay)
-	if sent := f.room.SendReminders(); len(sent) > 0 || !guest.isSignedIn() {
+	if sent := f.room.DeliverNotices(); len(sent) > 0 || !guest.isSignedIn() {
 		t.Errorf("the guest is signed out, or reminders were sent: %q", sent)
 	}
 
@@ -330,7 +331,7 @@ func TestWrongClockLocksNoGuestAndSendsNoReminder(t *testing.T) { // [E13] [U15]
 
 	f.secretary.setClock(f.room.Now())
 	f.room.AdvanceClock(19 * oneDay)
-	if f.room.SendReminders()[servertest.Delegate] == "" {
+	if f.room.DeliverNotices()[servertest.Delegate] == "" {
 		t.Error("no reminder follows once the day has really come")
 	}
 }

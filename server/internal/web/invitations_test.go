@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/notify/mailqueue/smtptest"
+	"phonghop/server/internal/notify/sendqueue/smtptest"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -428,7 +428,7 @@ func TestServerAnnouncesScheduleChangesByItself(t *testing.T) { // [C38] [C39] [
 				t.Fatalf("%s: %d mailings after a restart; %v", change.Kind(), len(pending), err)
 			}
 
-			for _, email := range pending[0].Emails {
+			for _, email := range pending[0].Messages {
 				if !strings.HasPrefix(email.Subject, subject) || !strings.Contains(email.Text, "Lý do: Bão.") {
 					t.Errorf("%s: %s\n%s", change.Kind(), email.Subject, email.Text)
 				}
@@ -449,11 +449,11 @@ func TestRestoredMeetingGetsNewCalendarEntry(t *testing.T) { // [C58] [H34]
 
 	for deadline := time.Now().Add(emailWaitTimeout); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
 		pending, _ := r.Services().Mail.ListPending(t.Context())
-		if len(pending) != 1 || !strings.HasPrefix(pending[0].Emails[0].Subject, "Giấy mời") {
+		if len(pending) != 1 || !strings.HasPrefix(pending[0].Messages[0].Subject, "Giấy mời") {
 			continue
 		}
 
-		for _, email := range pending[0].Emails {
+		for _, email := range pending[0].Messages {
 			hasNewUID := strings.Contains(string(email.Calendar), "UID:"+testMeetingID+".1@")
 			if !hasNewUID || !strings.Contains(email.Text, "thay thông báo hủy") {
 				t.Errorf("%s\n%s", email.Text, email.Calendar)

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/notify/distribution"
-	"phonghop/server/internal/notify/mailqueue/smtptest"
+	"phonghop/server/internal/notify/sendqueue/smtptest"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -298,7 +298,7 @@ func TestCorrectedInvitationReplacesTheUnsentOne(t *testing.T) { // [O8]
 	f.issue(invitationRef, 2)
 
 	pending, err := f.room.Services().Mail.ListPending(t.Context())
-	if err != nil || len(pending) != 1 || pending[0].ID != distribution.InviteesMailingID(testMeetingID, 2) || len(pending[0].Emails) != 3 {
+	if err != nil || len(pending) != 1 || pending[0].ID != distribution.InviteesMailingID(testMeetingID, 2) || len(pending[0].Messages) != 3 {
 		t.Errorf("%d mailings are queued, want only that of the second version; %v", len(pending), err)
 	}
 }

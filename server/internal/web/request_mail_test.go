@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/notify/mailqueue/smtptest"
+	"phonghop/server/internal/notify/sendqueue/smtptest"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/export"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/ops/restoredfiles"
 	"phonghop/server/internal/web/api"
 	"phonghop/server/internal/web/audittrail"
@@ -68,7 +68,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Translator: responder.Translator,
 		Now:        c.Now,
 	}).Register(router)
-	c.Mail.OnQueued(func(ctx context.Context, m mailqueue.Mailing) {
+	c.Mail.OnQueued(func(ctx context.Context, m sendqueue.Mailing) {
 		trail.RecordMailing(ctx, m)
 		if c.Restore.HoldsMail() {
 			c.Registry.Roster().NotifyMeetingListChanged() // the administrators are asked
@@ -86,8 +86,10 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Directory: c.Directory,
 		Alerts:    c.Alerts,
 		Mail:      c.Mail,
+		Notices:   c.Notices,
 		Restore:   c.Restore,
 	}).Register(router)
+	(&api.WaitingHandler{Notices: c.Notices}).Register(router)
 
 	documents := &api.DocumentHandler{
 		Auth:      auth,
@@ -176,6 +178,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		WebClient:         c.WebClient,
 		Certificates:      c.Certificates,
 		Installers:        c.Installers,
+		ReplyLinks:        c.ReplyLinks,
 		CACertPEM:         c.CACertPEM,
 		Fingerprint:       c.Fingerprint,
 		Code:              c.FingerprintCode,

@@ -23,7 +23,9 @@ import (
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/erasure"
 	"phonghop/server/internal/files/gate"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/notice"
+	"phonghop/server/internal/notify/replylink"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/ops/restorestate"
@@ -42,21 +44,23 @@ import (
 
 // Config holds a Server's dependencies. A field is required unless its comment describes a nil value or a default.
 type Config struct {
-	Registry  *engine.Registry
-	Accounts  *account.Service
-	AuditLog  *audit.Log
-	Approvals *deviceapproval.List
-	KV        kvstore.Store
-	Documents document.Processor
-	Ballots   *ballotbox.Service // nil disables secret votes
-	Notes     *privatenotes.Service
-	Mail      *mailqueue.Service
-	Annotator api.Annotator
-	APIKeys   *apikey.Service
-	Webhooks  *webhook.Service
-	Identity  *identity.Service
-	Restore   *restorestate.State
-	Admission *admission.Controller
+	Registry   *engine.Registry
+	Accounts   *account.Service
+	AuditLog   *audit.Log
+	Approvals  *deviceapproval.List
+	KV         kvstore.Store
+	Documents  document.Processor
+	Ballots    *ballotbox.Service // nil disables secret votes
+	Notes      *privatenotes.Service
+	Mail       *sendqueue.Service
+	Notices    *notice.Service
+	ReplyLinks *replylink.Service
+	Annotator  api.Annotator
+	APIKeys    *apikey.Service
+	Webhooks   *webhook.Service
+	Identity   *identity.Service
+	Restore    *restorestate.State
+	Admission  *admission.Controller
 
 	// Installers holds the native clients that the join page offers.
 	Installers *installers.Store

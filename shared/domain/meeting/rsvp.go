@@ -1,9 +1,11 @@
 package meeting
 
 import (
+	"fmt"
 	"maps"
 	"time"
 
+	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/text"
 )
@@ -36,6 +38,8 @@ type RSVP struct {
 	// At is the time of the response. By is who entered it: the invitee or a secretary.
 	At time.Time `json:"at"`
 	By PersonID  `json:"by"`
+	// IsByLink means that it came from the link in the invitee's message, which needs no sign-in.
+	IsByLink bool `json:"is_by_link,omitempty"`
 	// IsForOldTime means that the meeting was moved after the response, which stands until the invitee replies again. OldStart is the
 	// start that it was given for, or zero if the meeting had none.
 	IsForOldTime bool      `json:"is_for_old_time,omitempty"`
@@ -64,7 +68,13 @@ type (
 		// command is refused, so that a reply that was queued offline does not count for another day.
 		ExpectedStart time.Time `json:"expected_start,omitzero"`
 	}
-	// RemindInvited reminds the invitees who have not responded.
+	// ReplyByLink is the server's command for an invitee who has used the link in their message (SPEC [N8]). Reply is Coming or Absent.
+	// LinkVersion is State.ReplyLinkVersion as the link has it.
+	ReplyByLink struct {
+		Reply       RSVPReply
+		LinkVersion string
+	}
+	// RemindInvited reminds the invitees who have not responded. Only clients of release 0.1.0 send it.
 	RemindInvited struct{}
 )
 
@@ -77,6 +87,7 @@ type (
 		Reply    RSVPReply `json:"reply"`
 		Name     string    `json:"name,omitempty"`
 		Position string    `json:"position,omitempty"`
+		IsByLink bool      `json:"is_by_link,omitempty"`
 	}
 	// RepliesOutdated follows a change of the start. It marks the current responses as given for OldStart. Those that were given for the
 	// new start become current again.
@@ -93,6 +104,9 @@ func (GiveRSVP) Kind() string { return "rsvp.give" }
 // Kind implements Command.
 func (RemindInvited) Kind() string { return "rsvp.remind_invited" }
 
+// Kind implements Command.
+func (ReplyByLink) Kind() string { return "rsvp.reply_by_link" }
+
 // Kind implements Body.
 func (RSVPGiven) Kind() string { return "rsvp.given" }
 
@@ -104,6 +118,7 @@ func (InvitedReminded) Kind() string { return "rsvp.invited_reminded" }
 
 var (
 	_ = declare(command[GiveRSVP]{decide: (*decision).giveRSVP})
+	_ = canServe && declare(command[ReplyByLink]{byServer: (*decision).replyByLink})
 	_ = declare(command[RemindInvited]{decide: (*decision).remindInvited, by: (*decision).requireSecretary})
 )
 
@@ -209,6 +224,41 @@ func (d *decision) giveRSVP(c GiveRSVP) error {
 	return nil
 }
 
+// ReplyLinkVersion changes whenever the meeting is moved or a cancellation is taken back, which ends the links to reply.
+func (s State) ReplyLinkVersion() string {
+	return fmt.Sprintf("%d/%d/%d", s.Starts.Unix(), s.Rescheduled.At.UnixMilli(), s.Reopened.Cancellations)
+}
+
+// MayReplyByLink reports whether a person's link to reply works now.
+func (s State) MayReplyByLink(who PersonID, room roster.State, now time.Time) bool {
+	standing := room.StandingOn(who, org.DateOf(now))
+	isBeforeStart := s.AwaitsSitting() && !s.IsPostponed() && (s.Starts.IsZero() || now.Before(s.Starts))
+	return s.Purpose == ForMeeting && isBeforeStart && s.MayRSVP(who) && !standing.HasLeft && !standing.IsLocked
+}
+
+// replyByLink keeps a current answer that says the same in more detail, such as an absence with its reason or its stand-in.
+func (d *decision) replyByLink(c ReplyByLink) error {
+	who := d.actor.Person
+	old := d.state.RSVPs[who]
+	switch {
+	case c.Reply != Coming && c.Reply != Absent:
+		return newRefusal(Invalid, "reply")
+	case c.LinkVersion != d.state.ReplyLinkVersion() || !d.state.MayReplyByLink(who, d.actor.Roster, d.now):
+		return newRefusal(NotFound, "link")
+	case old.IsCurrent() && old.Declines() == (c.Reply == Absent):
+		return nil
+	}
+
+	d.emit("", RSVPGiven{Person: who, Reply: c.Reply, IsByLink: true})
+	if old.Reply == SendsSubstitute {
+		d.releaseStandIns(who)
+	}
+	if d.state.privateAbsenceReason(who) != "" {
+		d.explainAbsence(who, "")
+	}
+	return nil
+}
+
 // normalize validates the text fields and clears those that do not apply to the reply.
 func (c GiveRSVP) normalize() (GiveRSVP, error) {
 	var ok bool
@@ -253,7 +303,7 @@ func (s State) applyRSVP(e Event) State {
 		if s.RSVPs == nil {
 			s.RSVPs = map[PersonID]RSVP{}
 		}
-		s.RSVPs[b.Person] = RSVP{Reply: b.Reply, Name: b.Name, Position: b.Position, At: e.At, By: e.By}
+		s.RSVPs[b.Person] = RSVP{Reply: b.Reply, Name: b.Name, Position: b.Position, At: e.At, By: e.By, IsByLink: b.IsByLink}
 	case RepliesOutdated:
 		s.RSVPs = maps.Clone(s.RSVPs)
 		for who, r := range s.RSVPs {

@@ -18,7 +18,7 @@ type (
 		From PersonID `json:"from,omitempty"`
 		Due  string   `json:"due,omitempty"`
 	}
-	// RemindSubmitter sends the submitter a reminder.
+	// RemindSubmitter sends the submitter a reminder. Only clients of release 0.1.0 send it.
 	RemindSubmitter struct {
 		Item ItemID `json:"item"`
 	}

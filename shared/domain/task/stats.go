@@ -92,15 +92,18 @@ func ComputeStats(tasks []Task, calendar workday.Calendar, now time.Time) []Stat
 	})
 }
 
+// statsSpan is how far the index of working days extends before and after now.
+const statsSpan = 2 * 366 * 24 * time.Hour
+
 // workdayIndexFor returns a working-day index that covers the due dates of all tasks.
 func workdayIndexFor(tasks []Task, calendar workday.Calendar, now time.Time) workday.Index {
-	from := now.Add(-reminderScheduleSpan)
+	from := now.Add(-statsSpan)
 	for _, t := range tasks {
 		if !t.AssignedAt.IsZero() && t.AssignedAt.Before(from) {
 			from = t.AssignedAt
 		}
 	}
-	return calendar.Index(from.AddDate(0, 0, -1), now.Add(reminderScheduleSpan))
+	return calendar.Index(from.AddDate(0, 0, -1), now.Add(statsSpan))
 }
 
 // ReportedDoneAt returns the time of the completion report, or zero if there is none or it was returned.

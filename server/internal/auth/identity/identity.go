@@ -38,7 +38,7 @@ type Roster interface {
 	Do(ctx context.Context, by roster.Actor, c roster.Command) error
 }
 
-// ContactStore holds people's contact details. mailqueue.Store implements it.
+// ContactStore holds people's contact details. sendqueue.Store implements it.
 type ContactStore interface {
 	Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
 	SetContact(ctx context.Context, person roster.PersonID, c roster.Contact) error

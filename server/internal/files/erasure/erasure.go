@@ -22,7 +22,7 @@ import (
 	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/gate"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
@@ -38,7 +38,7 @@ type Config struct {
 	Gate      *gate.Gate
 	KV        kvstore.Store
 	Notes     privatenotes.Store
-	Mail      mailqueue.Store
+	Mail      sendqueue.Store
 	AuditLog  *audit.Log
 	Now       func() time.Time
 	Log       *slog.Logger

@@ -1,5 +1,4 @@
-// Package distribution sends issued official documents to their readers by e-mail. It also asks members by e-mail
-// for their written opinions, leaders for approvals and signatures, and invited units for the names of their attendees.
+// Package distribution sends issued official documents to their readers by e-mail, and announces them by SMS.
 //
 // The event that issues a document records that it is to be mailed. [Service] derives one mailing from each such event,
 // with an ID that depends only on the version. The mail queue ignores an ID that it has seen, so each reader's e-mail
@@ -22,35 +21,43 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/jobs"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
+	"phonghop/server/internal/notify/wording"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
 const (
-	// deliveryPeriod is how long after a document is submitted, approved or issued the server tries to send its e-mails.
+	// deliveryPeriod is how long after a document is issued the server tries to send its e-mails.
 	deliveryPeriod = 7 * 24 * time.Hour
-	// maxAttachmentBytes keeps a message, after base64 encoding, below the usual limits of mail servers.
-	maxAttachmentBytes = 10 << 20
-	retryInterval      = 10 * time.Minute
+	retryInterval  = 10 * time.Minute
 )
 
 // Service queues the e-mails for issued documents. It has no state, and is safe for concurrent use.
 type Service struct {
 	Registry *engine.Registry
 	Gate     *gate.Gate
-	Mail     *mailqueue.Service
+	Mail     *sendqueue.Service
 }
 
-// Jobs returns the jobs that queue the e-mails of issued documents and of requests.
-func (s Service) Jobs() []jobs.Job {
-	return []jobs.Job{
-		{Name: "issued-document-mail", Every: retryInterval, Run: s.queueIssued},
-		{Name: "request-mail", Every: requestCheckInterval, Run: s.queueRequests},
+// Job returns the job that queues the messages of issued documents.
+func (s Service) Job() jobs.Job {
+	return jobs.Job{Name: "issued-document-mail", Every: retryInterval, Run: s.queueIssued}
+}
+
+func (s Service) names() wording.Names { return wording.Names{Gate: s.Gate} }
+
+// CheckAttachments is for sendqueue.Service.BeforeSending. It drops an e-mail with a file that the gate no longer lets out ([A22]).
+func (s Service) CheckAttachments(_ context.Context, _ *sendqueue.Message, attachments []sendqueue.Attachment) error {
+	for _, file := range attachments {
+		if !s.Gate.MayExport(fmt.Sprintf("%x", sha256.Sum256(file.Data))) {
+			return sendqueue.ErrOutdated
+		}
 	}
+	return nil
 }
 
 // QueueIssued queues the e-mails of recently issued documents that have not been queued yet. It drops the unsent
@@ -80,10 +87,10 @@ func (s Service) queueIssued(ctx context.Context) error {
 // newMailing returns the empty mailing of a version. The queue replaces a person's unsent e-mail by a newer one with the same
 // MeetingID. With one value per document, a correction replaces the old version, and leaves invitations and other documents alone.
 // Each change of the scan has a mailing of its own.
-func newMailing(meetingID string, ref meeting.OfficialRef, version, scanChanges int) mailqueue.Mailing {
+func newMailing(meetingID string, ref meeting.OfficialRef, version, scanChanges int) sendqueue.Mailing {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%s/%s/%s", meetingID, ref.Type, ref.Item, ref.Key))
 	id := fmt.Sprintf("official-%x", sum[:16])
-	out := mailqueue.Mailing{MeetingID: id, ID: fmt.Sprint(id, "-", version)}
+	out := sendqueue.Mailing{MeetingID: id, ID: fmt.Sprint(id, "-", version)}
 	if scanChanges > 0 {
 		out.ID += fmt.Sprint("-scan-", scanChanges)
 	}
@@ -98,10 +105,10 @@ func InviteesMailingID(meetingID string, version int) string {
 
 // emailStates returns the state of each e-mail that carries a version, as a protocol.Addressee has it.
 func (s Service) emailStates(ctx context.Context, meetingID string, v meeting.OfficialVersion) (map[meeting.PersonID]string, error) {
-	mailings := []mailqueue.Mailing{newMailing(meetingID, v.Ref, v.Version.Version, len(v.ScanChanges))}
+	mailings := []sendqueue.Mailing{newMailing(meetingID, v.Ref, v.Version.Version, len(v.ScanChanges))}
 	out := map[meeting.PersonID]string{}
 	if v.Ref.Type == official.Invitation && len(v.ScanChanges) == 0 {
-		mailings = append(mailings, mailqueue.Mailing{MeetingID: meetingID, ID: InviteesMailingID(meetingID, v.Version.Version)})
+		mailings = append(mailings, sendqueue.Mailing{MeetingID: meetingID, ID: InviteesMailingID(meetingID, v.Version.Version)})
 	}
 
 	for _, m := range mailings {
@@ -109,8 +116,8 @@ func (s Service) emailStates(ctx context.Context, meetingID string, v meeting.Of
 		if err != nil {
 			return nil, fmt.Errorf("read deliveries: %w", err)
 		}
-		for _, d := range deliveries {
-			if d.MailingID == m.ID && d.State != mailqueue.Replaced {
+		for _, d := range sendqueue.Primary(deliveries) {
+			if d.MailingID == m.ID && d.State != sendqueue.Replaced {
 				out[d.Person] = string(d.State)
 			}
 		}
@@ -137,7 +144,8 @@ func (s Service) Addressees(
 	}
 
 	for _, p := range state.OfficialAddressees(v, s.Registry.Roster().State(), s.Registry.Now()) {
-		out = append(out, protocol.Addressee{Name: p.Name, HasAddress: contacts[p.ID].Mail != "", Email: emails[p.ID]})
+		hasAddress := s.Mail.AddressOf(p.ID, contacts[p.ID]) != "" || (!s.Mail.Enabled() && contacts[p.ID].Mail != "")
+		out = append(out, protocol.Addressee{Name: p.Name, HasAddress: hasAddress, Email: emails[p.ID]})
 	}
 
 	return out, nil
@@ -146,9 +154,9 @@ func (s Service) Addressees(
 func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 	out := newMailing(issued.Meeting, issued.OfficialRef, issued.Version, issued.ScanChanges)
 	queued, err := s.Mail.Store.Deliveries(ctx, out.MeetingID)
-	wasQueued := slices.ContainsFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID == out.ID })
+	wasQueued := slices.ContainsFunc(queued, func(d sendqueue.Delivery) bool { return d.MailingID == out.ID })
 
-	unsent := slices.DeleteFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID != out.ID || d.State != mailqueue.Waiting })
+	unsent := slices.DeleteFunc(queued, func(d sendqueue.Delivery) bool { return d.MailingID != out.ID || d.State != sendqueue.Waiting })
 	if err != nil || (wasQueued && len(unsent) == 0) {
 		return err
 	}
@@ -175,17 +183,17 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 
 	out.QueuedAt = s.Mail.Now()
 	out.Expires = v.AnnouncedAt().Add(deliveryPeriod)
-	if out.Emails, err = s.emails(ctx, issued.Meeting, state, v); err != nil {
+	if out.Messages, err = s.emails(ctx, issued.Meeting, state, v); err != nil {
 		return err
 	}
 
-	if len(out.Emails) > 0 && !v.IsScanWithdrawn() && !statesEarlierTime(state, v) {
+	if len(out.Messages) > 0 && !v.IsScanWithdrawn() && !statesEarlierTime(state, v) {
 		file, err := s.Attachment(ctx, state, v)
 		if err != nil {
 			return err
 		}
 		if file != nil {
-			out.Attachments = []mailqueue.Attachment{*file}
+			out.Attachments = []sendqueue.Attachment{*file}
 		}
 	}
 
@@ -205,13 +213,13 @@ func (s Service) dropInviteesMailing(ctx context.Context, issued engine.IssuedVe
 	}
 
 	id := InviteesMailingID(issued.Meeting, issued.Version)
-	return s.drop(ctx, slices.DeleteFunc(all, func(d mailqueue.Delivery) bool { return d.MailingID != id || d.State != mailqueue.Waiting }))
+	return s.drop(ctx, slices.DeleteFunc(all, func(d sendqueue.Delivery) bool { return d.MailingID != id || d.State != sendqueue.Waiting }))
 }
 
 // drop removes unsent e-mails from the queue.
-func (s Service) drop(ctx context.Context, unsent []mailqueue.Delivery) error {
+func (s Service) drop(ctx context.Context, unsent []sendqueue.Delivery) error {
 	for _, d := range unsent {
-		d.State = mailqueue.Replaced
+		d.State = sendqueue.Replaced
 		d.At = s.Mail.Now()
 		if err := s.Mail.Store.SaveOutcome(ctx, d); err != nil {
 			return err
@@ -220,16 +228,9 @@ func (s Service) drop(ctx context.Context, unsent []mailqueue.Delivery) error {
 	return nil
 }
 
-// isAttached is false for a document about a restricted item and for a confidential file, because e-mail passes through
-// external servers.
-func (s Service) isAttached(state meeting.State, v meeting.OfficialVersion) bool {
-	file := v.LatestFile()
-	return state.RestrictedItemOf(v.Ref) == "" && file.Bytes <= maxAttachmentBytes && s.Gate.MayExport(file.Hash)
-}
-
 // Attachment returns the latest file of a version, or nil if it is restricted or too large for e-mail.
-func (s Service) Attachment(ctx context.Context, state meeting.State, v meeting.OfficialVersion) (*mailqueue.Attachment, error) {
-	if !s.isAttached(state, v) {
+func (s Service) Attachment(ctx context.Context, state meeting.State, v meeting.OfficialVersion) (*sendqueue.Attachment, error) {
+	if !s.names().MayAttach(state, v) {
 		return nil, nil
 	}
 
@@ -245,7 +246,7 @@ func (s Service) Attachment(ctx context.Context, state meeting.State, v meeting.
 	defer func() { _ = f.Close() }() // read-only
 
 	data, err := io.ReadAll(f)
-	return &mailqueue.Attachment{Name: protocol.OfficialFileName(state, v), MediaType: "application/pdf", Data: data}, err
+	return &sendqueue.Attachment{Name: protocol.OfficialFileName(state, v), MediaType: "application/pdf", Data: data}, err
 }
 
 // emails returns an e-mail for each reader who is still on the roster, has an address, and has no e-mail with the version yet.
@@ -254,7 +255,7 @@ func (s Service) emails(
 	meetingID string,
 	state meeting.State,
 	v meeting.OfficialVersion,
-) (out []mailqueue.Email, err error) {
+) (out []sendqueue.Message, err error) {
 	contacts, err := s.Mail.Store.Contacts(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("read contacts: %w", err)
@@ -266,45 +267,25 @@ func (s Service) emails(
 	}
 
 	room := s.Registry.Roster().State()
+	office := cmp.Or(room.Org.IssuerName(state.Body, v.Issuing.Issuer), room.Name)
+	subject := s.announcementSubject(state, v)
 	for _, p := range state.OfficialAddressees(v, room, s.Registry.Now()) {
-		if address := contacts[p.ID].Mail; address != "" && queued[p.ID] == "" {
-			greeting := "Kính gửi: " + strings.TrimSuffix(p.Name+", "+p.FullPosition(), ", ")
-			out = append(out, mailqueue.Email{
-				Person:  p.ID,
-				To:      mail.Address{Name: p.Name, Address: address},
-				Subject: s.announcementSubject(state, v),
-				Text: greeting + "\n\n" + s.announcement(state, v) + "\n\n" +
-					cmp.Or(room.Org.IssuerName(state.Body, v.Issuing.Issuer), room.Name),
-			})
+		address := s.Mail.AddressOf(p.ID, contacts[p.ID])
+		if address == "" || queued[p.ID] != "" {
+			continue
 		}
+
+		out = append(out, sendqueue.Message{
+			Person:  p.ID,
+			To:      mail.Address{Name: p.Name, Address: address},
+			Subject: subject,
+			Text:    wording.Letter(wording.NameAndPosition(p.Name, p.FullPosition()), s.announcement(state, v), office),
+			Short:   wording.Short("Văn bản "+datefmt.DayAndMonth(v.AnnouncedAt().In(workday.VietnamTimeZone)), subject, office),
+			Link:    "/documents",
+		})
 	}
 
 	return out, nil
-}
-
-// today returns the day against which terms and accounts end. A clock that may be ahead ends none.
-func (s Service) today() org.Date { return org.DateOf(s.Registry.Clock().Earliest()) }
-
-// documentSubject returns the subject of a document for an e-mail. It is withheld, as "", if the file or the meeting's title
-// is, or if it may quote a confidential draft.
-func (s Service) documentSubject(state meeting.State, v meeting.OfficialVersion) string {
-	if !s.isAttached(state, v) || s.title(state) == "" || s.isOfConfidentialDraft(state, v.Ref) {
-		return ""
-	}
-	return state.OfficialSubject(v.Ref, v.Version)
-}
-
-// isOfConfidentialDraft reports whether ref is a resolution or a vote protocol of a matter with a confidential draft,
-// whether or not that draft was adopted.
-func (s Service) isOfConfidentialDraft(state meeting.State, ref meeting.OfficialRef) bool {
-	item, id, _ := ref.Vote()
-	content := state.Contents[item]
-	vote, exists := content.FindVote(id)
-	return exists && slices.ContainsFunc(content.MatterOf(vote).Votes, func(v meeting.Voting) bool {
-		draft, _ := content.Document(v.Plan.About.Document)
-		version, _ := draft.Version(v.TextVersion)
-		return !s.Gate.MayExport(version.Hash)
-	})
 }
 
 // announcementSubject names a document and its subject, or else its meeting.
@@ -313,10 +294,10 @@ func (s Service) announcementSubject(state meeting.State, v meeting.OfficialVers
 		protocol.ScanReplaced:  "Gửi lại bản đúng: ",
 		protocol.ScanWithdrawn: "Thu hồi tệp gửi nhầm: ",
 	}[protocol.ScanStateOf(v.Version)]
-	if s.documentSubject(state, v) != "" {
+	if s.names().DocumentSubject(state, v) != "" {
 		return prefix + state.OfficialTitleWithSubject(v)
 	}
-	return prefix + s.subject(state.OfficialTitle(v), state)
+	return prefix + wording.Heading(state.OfficialTitle(v), s.names().Title(state))
 }
 
 // announcement states what was issued, what it replaces and where to find it.
@@ -329,7 +310,7 @@ func (s Service) announcement(state meeting.State, v meeting.OfficialVersion) st
 		return title
 	}
 
-	lines := []string{describe(v.Version) + " đã được ban hành.", s.titleLine(state)}
+	lines := []string{describe(v.Version) + " đã được ban hành.", s.names().TitleLine(state)}
 	if len(v.ScanChanges) > 0 {
 		lines = append(lines, "Tệp đã gửi trước đây của văn bản này không đúng. Đề nghị không sử dụng và xóa tệp đó. Số và ngày không thay đổi.")
 	}
@@ -344,7 +325,7 @@ func (s Service) announcement(state meeting.State, v meeting.OfficialVersion) st
 	if statesEarlierTime(state, v) {
 		return strings.Join(append(lines, "Lịch họp đã thay đổi sau khi ban hành giấy mời này. Đề nghị theo thông báo lịch mới nhất."), "\n")
 	}
-	if s.isAttached(state, v) {
+	if s.names().MayAttach(state, v) {
 		return strings.Join(append(lines, "Văn bản được gửi kèm thư này và có trong ứng dụng Phòng họp không giấy."), "\n")
 	}
 

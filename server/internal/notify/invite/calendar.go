@@ -19,7 +19,14 @@ func (inv Invitation) BuildCalendarFile(from mail.Address) ([]byte, error) {
 	inv.Revision = inv.RevisionToPassOn()
 	from = mail.Address{Name: cmp.Or(from.Name, inv.Data.Issuer()), Address: cmp.Or(from.Address, organizerWithoutMail)}
 	held := inv.Revision.withFallbackIfUnscheduled(Revision{Starts: inv.State.Rescheduled.Starts, Ends: inv.State.Rescheduled.Ends})
-	return inv.buildCalendarFor(from, mail.Address{}, held, inv.Revision.Cancelled || inv.Revision.Starts.IsZero())
+	held.LastCancel = inv.Revision.LastCancel
+	description := strings.Join(append(inv.detailLines(), inv.Data.Issuer()), "\n")
+	isCalledOff := inv.Revision.Cancelled || inv.Revision.Starts.IsZero()
+	if isCalledOff {
+		description = inv.TextForSMSOrChat()
+	}
+
+	return inv.buildCalendarFor(from, mail.Address{}, held, isCalledOff, description)
 }
 
 // organizerWithoutMail is the address of a room without a mail server. RFC 5546 requires an organizer for all methods.
@@ -27,8 +34,8 @@ const organizerWithoutMail = "noreply@phonghop.invalid"
 
 // buildCalendarFor returns the iCalendar entry for one person. Updates keep the UID (see calendarEntryFor), so
 // a calendar replaces the old entry with the new one. Times are in UTC, and each calendar program converts them to its
-// user's time zone.
-func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision, withdrawn bool) ([]byte, error) {
+// user's time zone. The description must have all that the person is to read, because Thunderbird shows no other part of the e-mail.
+func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision, withdrawn bool, description string) ([]byte, error) {
 	revision := inv.Revision
 	if withdrawn {
 		revision = lastSent.withFallbackIfUnscheduled(revision) // cancel the entry as the recipient has it
@@ -41,7 +48,7 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	calendar.SetProductId("-//phonghop//phonghop//VI")
 	calendar.SetCalscale("GREGORIAN")
 	calendar.SetMethod(ics.Method(calendarMethodFor(to, withdrawn)))
-	event := calendar.AddEvent(calendarUID(inv.Meeting, inv.calendarEntryFor(lastSent)))
+	event := calendar.AddEvent(calendarUID(inv.Meeting, inv.calendarEntryFor(lastSent), lastSent.lastCancelBefore(withdrawn)))
 	event.SetDtStampTime(inv.At)
 	event.SetSequence(inv.Revision.Sequence)
 	event.SetStartAt(revision.Starts)
@@ -55,12 +62,11 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	event.SetStatus(ics.ObjectStatusConfirmed)
 	if withdrawn {
 		event.SetStatus(ics.ObjectStatusCancelled)
-	} else {
-		lines := append(inv.detailLines(), inv.agendaLines()...)
-		lines = append(lines, inv.Data.Issuer())
-		event.SetDescription(sanitizeText(strings.Join(lines, "\n")))
+	} else if agenda := inv.agendaLines(); len(agenda) > 0 {
+		description += "\n\n" + strings.Join(agenda, "\n")
 	}
 
+	event.SetDescription(sanitizeText(description))
 	event.SetOrganizer(from.Address, ics.WithCN(sanitizeParam(from.Name)))
 	if to.Address != "" {
 		event.AddAttendee(
@@ -68,7 +74,7 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 			ics.WithCN(sanitizeParam(to.Name)),
 			ics.ParticipationRoleReqParticipant,
 			ics.ParticipationStatusNeedsAction,
-			ics.WithRSVP(!withdrawn),
+			ics.WithRSVP(false), // nobody reads a reply by e-mail
 		)
 	}
 
@@ -89,11 +95,14 @@ func (inv Invitation) calendarEntryFor(held Revision) int {
 	return inv.State.Reopened.Cancellations
 }
 
-func calendarUID(meetingID string, entry int) string {
-	if entry == 0 {
-		return meetingID + "@phonghop"
+func calendarUID(meetingID string, entry, lastCancel int) string {
+	switch {
+	case lastCancel > 0:
+		return fmt.Sprintf("%s.%d.%d@phonghop", meetingID, entry, lastCancel)
+	case entry > 0:
+		return fmt.Sprintf("%s.%d@phonghop", meetingID, entry)
 	}
-	return fmt.Sprintf("%s.%d@phonghop", meetingID, entry)
+	return meetingID + "@phonghop"
 }
 
 // calendarMethodFor returns the calendar method: PUBLISH, REQUEST or CANCEL.

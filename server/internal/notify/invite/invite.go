@@ -10,7 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
+	"phonghop/server/internal/notify/wording"
 	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
@@ -30,9 +31,12 @@ type Invitation struct {
 	Previous Revision  // latest revision that has left the system
 	At       time.Time // time of sending
 	// IssuedFile, if not nil, is the signed invitation. It is attached instead of a generated one.
-	IssuedFile *mailqueue.Attachment
+	IssuedFile *sendqueue.Attachment
 	// OmitsFile sends the e-mails without a PDF, because a generated one would take the place of a signed invitation.
 	OmitsFile bool
+	// ReplyURLs has each invitee's link to reply, and WhomToCall is wording.WhomToCall. Both may be empty.
+	ReplyURLs  map[meeting.PersonID]string
+	WhomToCall string
 }
 
 // Recipient is a person who gets an e-mail.
@@ -43,37 +47,42 @@ type Recipient struct {
 }
 
 // BuildPDFAttachment returns the invitation PDF that is attached to the e-mails.
-func (inv Invitation) BuildPDFAttachment() (mailqueue.Attachment, error) {
+func (inv Invitation) BuildPDFAttachment() (sendqueue.Attachment, error) {
 	if inv.IssuedFile != nil {
 		return *inv.IssuedFile, nil
 	}
 
 	p, err := inv.Data.Invitation()
 	if err != nil {
-		return mailqueue.Attachment{}, err
+		return sendqueue.Attachment{}, err
 	}
 
 	var b bytes.Buffer
 	p = p.WithEdits(inv.Edits)
 	if err := p.PDF(&b); err != nil {
-		return mailqueue.Attachment{}, fmt.Errorf("invitation: %w", err)
+		return sendqueue.Attachment{}, fmt.Errorf("invitation: %w", err)
 	}
 
 	file := protocol.FileNameParts{Kind: protocol.DraftInvitation, Number: p.Head.Number, Date: p.Created}
-	return mailqueue.Attachment{Name: file.Name("pdf"), MediaType: "application/pdf", Data: b.Bytes()}, nil
+	return sendqueue.Attachment{Name: file.Name("pdf"), MediaType: "application/pdf", Data: b.Bytes()}, nil
 }
 
 // BuildEmail returns the e-mail for a current or former participant. A person who is no longer invited gets an e-mail
 // that withdraws the invitation.
-func (inv Invitation) BuildEmail(from mail.Address, recipient Recipient) (mailqueue.Email, error) {
+func (inv Invitation) BuildEmail(from mail.Address, recipient Recipient) (sendqueue.Message, error) {
 	withdrawn := inv.isWithdrawnFor(recipient.Person)
 	to := mail.Address{Name: recipient.Name, Address: recipient.Address}
 	isCalledOff := withdrawn || inv.isPostponedFor(recipient.LastSent)
-	email := mailqueue.Email{Person: recipient.Person, To: to, NoAttachments: isCalledOff || inv.OmitsFile}
+	email := sendqueue.Message{Person: recipient.Person, To: to, NoAttachments: isCalledOff || inv.OmitsFile}
 	email.Subject, email.Text = inv.subjectAndBody(recipient, withdrawn)
 	var err error
+	email.Short = inv.shortText(recipient, withdrawn)
+	if !withdrawn && inv.ReplyURLs[recipient.Person] == "" { // one link is enough for an SMS
+		email.Link = "/meeting/" + inv.Meeting
+	}
+
 	email.CalendarMethod = calendarMethodFor(to, isCalledOff)
-	email.Calendar, err = inv.buildCalendarFor(from, to, recipient.LastSent, isCalledOff)
+	email.Calendar, err = inv.buildCalendarFor(from, to, recipient.LastSent, isCalledOff, email.Text)
 	return email, err
 }
 
@@ -139,10 +148,10 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 		lines = append(append(lines, "", "Nội dung mời đại biểu dự:"), items...)
 	}
 
-	request := "Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy. Nếu chưa dùng ứng dụng, đề nghị trả lời thư này."
+	request := wording.HowToReply(inv.ReplyURLs[recipient.Person], inv.WhomToCall)
 	if absentee, ok := inv.State.Person(recipient.StandInFor); ok {
 		lines = append(lines, "Dự thay cho: "+nameWithPosition(absentee))
-		request = "Đề nghị đọc tài liệu trong ứng dụng Phòng họp không giấy."
+		request = nil
 	}
 
 	file := "Giấy mời và chương trình ở tệp PDF kèm theo."
@@ -150,7 +159,41 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 		file = "Giấy mời đã ký trước đây chưa có những thay đổi này. Chương trình có trong ứng dụng."
 	}
 
-	return subject, letter(append(lines, "", file, request)...)
+	lines = append(lines, "", file, "Đề nghị đọc tài liệu trong ứng dụng Phòng họp không giấy.")
+	return subject, letter(append(lines, request...)...)
+}
+
+// shortText returns the SMS that goes with a recipient's e-mail, or takes its place.
+func (inv Invitation) shortText(recipient Recipient, withdrawn bool) string {
+	title := inv.Data.Meeting.Title
+	issuer := inv.Data.Issuer()
+	held := recipient.LastSent
+	lead := func(action string, at time.Time) string {
+		return strings.TrimSpace(action + " " + wording.ShortTime(at))
+	}
+	heldStart := held.withFallbackIfUnscheduled(inv.Revision).Starts
+	switch {
+	case inv.State.IsCancelled():
+		return wording.Short(lead("Hủy họp", heldStart), title, sentence("Lý do: ", inv.State.Cancelled.Reason), issuer)
+	case withdrawn:
+		return wording.Short(lead("Thu hồi giấy mời", heldStart), title, issuer)
+	case inv.isPostponedFor(held):
+		return wording.Short(lead("Hoãn họp", heldStart), title, sentence("Lý do: ", inv.State.Rescheduled.PostponementReason), issuer)
+	}
+
+	action := "Mời họp"
+	if wasInvited := held.Sequence > 0 && !held.Cancelled; wasInvited && !held.Starts.Equal(inv.Revision.Starts) {
+		action = "Đổi lịch, họp"
+	} else if wasInvited && held.Place != inv.Revision.Place {
+		action = "Đổi nơi họp"
+	}
+
+	place := sentence("Tại ", inv.Revision.Place)
+	out := wording.Short(lead(action, inv.Revision.Starts), title, place, issuer, sentence("Liên hệ ", inv.WhomToCall))
+	if url := inv.ReplyURLs[recipient.Person]; url != "" {
+		out += " Trả lời: " + url
+	}
+	return out
 }
 
 // announceChanges returns the subject and the first lines of an updated invitation.

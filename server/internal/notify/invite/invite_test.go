@@ -10,7 +10,7 @@ import (
 
 	ics "github.com/arran4/golang-ical"
 
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/officialdocs/record"
 	"phonghop/shared/domain/meeting"
@@ -244,7 +244,7 @@ func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 	m := sampleMeeting()
 	last := Revision{}
-	var deliveries []mailqueue.Delivery
+	var deliveries []sendqueue.Delivery
 
 	send := func(withdraw bool) {
 		t.Helper()
@@ -258,15 +258,15 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 		people = slices.DeleteFunc(people, func(p Status) bool { return !p.NeedsEmail(inv.Revision) })
 
 		sent, err := inv.BuildMailing("", sender, people)
-		if err != nil || len(sent.Emails) != 1 {
-			t.Fatalf("Mailing: %v, %d e-mails", err, len(sent.Emails))
+		if err != nil || len(sent.Messages) != 1 {
+			t.Fatalf("Mailing: %v, %d e-mails", err, len(sent.Messages))
 		}
 
-		email := sent.Emails[0]
-		deliveries = append(deliveries, mailqueue.Delivery{
+		email := sent.Messages[0]
+		deliveries = append(deliveries, sendqueue.Delivery{
 			Person:   email.Person,
 			Address:  email.To.Address,
-			State:    mailqueue.Sent,
+			State:    sendqueue.Sent,
 			Metadata: email.Metadata,
 		})
 		if _, last, err = RecipientStatuses(m, nil, deliveries); err != nil {

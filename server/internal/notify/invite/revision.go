@@ -22,6 +22,8 @@ type Revision struct {
 	Cancelled bool      `json:"cancelled,omitempty"`
 	// CalendarEntry is part of the iCalendar UID. It is the number of cancellations that had been taken back when the entry was made.
 	CalendarEntry int `json:"calendar_entry,omitempty"`
+	// LastCancel is also part of the UID. It is the Sequence of the last earlier revision that removed the holder's entry, or 0.
+	LastCancel int `json:"last_cancel,omitempty"`
 	// The following fields are digests. An empty digest is never compared: it means that this form of the invitation
 	// lacks the part.
 	Title   string `json:"title,omitempty"`
@@ -56,6 +58,7 @@ func (e Revision) Next(m meeting.State, withdrawn bool) Revision {
 	}
 
 	out.CalendarEntry = m.Reopened.Cancellations
+	out.LastCancel = e.lastCancelBefore(out.isCalledOff())
 	if len(m.Sittings) == 0 { // later changes to the agenda are the meeting's own decisions
 		var items []string
 		for _, i := range planned.Agenda {
@@ -78,6 +81,18 @@ func (e Revision) Next(m meeting.State, withdrawn bool) Revision {
 
 	out.Corrects = e.Corrects || len(out.inForm(protocol.InvitationAsText).ChangesSince(e)) > 0
 	return out
+}
+
+// isCalledOff reports whether the revision leaves no entry in a calendar.
+func (e Revision) isCalledOff() bool { return e.Cancelled || e.Starts.IsZero() }
+
+// lastCancelBefore returns LastCancel for the revision that follows e. An entry that was removed comes back with a new UID, because
+// Thunderbird ignores the SEQUENCE of a CANCEL, and an old one that is opened later would delete the new date.
+func (e Revision) lastCancelBefore(isNextCalledOff bool) int {
+	if e.isCalledOff() && !isNextCalledOff {
+		return e.Sequence
+	}
+	return e.LastCancel
 }
 
 // WithMinSequence returns e with at least the given Sequence. After a restore, calendars may hold revisions that the room has

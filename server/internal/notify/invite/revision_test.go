@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -21,7 +21,7 @@ type sendingFixture struct {
 	t          *testing.T
 	state      meeting.State
 	edits      map[string]string
-	deliveries []mailqueue.Delivery
+	deliveries []sendqueue.Delivery
 }
 
 func (f *sendingFixture) load() (Invitation, []Status) {
@@ -37,12 +37,12 @@ func (f *sendingFixture) load() (Invitation, []Status) {
 
 	inv := newInvitation(f.state, previous)
 	inv.Revision = inv.Revision.WithEdits(f.edits)
-	inv.IssuedFile = &mailqueue.Attachment{} // saves rendering the PDF
+	inv.IssuedFile = &sendqueue.Attachment{} // saves rendering the PDF
 	return inv, people
 }
 
 // sendDue returns the e-mails that are due, by person, and records them as sent.
-func (f *sendingFixture) sendDue() map[roster.PersonID]mailqueue.Email {
+func (f *sendingFixture) sendDue() map[roster.PersonID]sendqueue.Message {
 	f.t.Helper()
 	inv, people := f.load()
 
@@ -51,13 +51,13 @@ func (f *sendingFixture) sendDue() map[roster.PersonID]mailqueue.Email {
 		f.t.Fatal(err)
 	}
 
-	out := map[roster.PersonID]mailqueue.Email{}
-	for _, e := range mailing.Emails {
+	out := map[roster.PersonID]sendqueue.Message{}
+	for _, e := range mailing.Messages {
 		out[e.Person] = e
-		f.deliveries = append(f.deliveries, mailqueue.Delivery{
+		f.deliveries = append(f.deliveries, sendqueue.Delivery{
 			Person:   e.Person,
 			Address:  e.To.Address,
-			State:    mailqueue.Sent,
+			State:    sendqueue.Sent,
 			Metadata: e.Metadata,
 		})
 	}
@@ -118,7 +118,7 @@ func TestOnlyAffectedInviteesHoldAnOldVersion(t *testing.T) {
 }
 
 // emailsOfEventfulMeeting returns the guest's e-mails about a meeting that changes in every way and is then cancelled.
-func emailsOfEventfulMeeting(t *testing.T) (emails []mailqueue.Email, f *sendingFixture) {
+func emailsOfEventfulMeeting(t *testing.T) (emails []sendqueue.Message, f *sendingFixture) {
 	f = &sendingFixture{t: t, state: sampleMeeting()}
 	guest := f.state.People["moi"]
 	planned := f.state.Starts

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -17,9 +17,9 @@ import (
 
 // Status is the invitation status of one person.
 type Status struct {
-	Recipient          // Address is empty if unknown
+	Recipient          // Address is as sendqueue.Service.AddressOf returns it
 	OnGuestList        bool
-	LastDelivery       mailqueue.Delivery // last e-mail; State is empty if there is none
+	LastDelivery       sendqueue.Delivery // last e-mail; State is empty if there is none
 	LastRevision       Revision           // revision in that e-mail
 	deliveredToAddress string             // address of the last e-mail that was sent
 	items              string             // the person's current Revision.Items
@@ -32,15 +32,33 @@ type emailMetadata struct {
 	OnlyThisPerson bool `json:"only_this_person,omitempty"` // withdrawn for this person only
 }
 
+// IsScheduleOutdated reports whether a delivery invites to a meeting that has since been moved or called off.
+func (inv Invitation) IsScheduleOutdated(d sendqueue.Delivery) bool {
+	var metadata emailMetadata
+	if json.Unmarshal(d.Metadata, &metadata) != nil || metadata.Cancelled {
+		return false
+	}
+
+	return slices.ContainsFunc(inv.Revision.ChangesSince(metadata.Revision), func(change string) bool {
+		return change == protocol.ChangedCancelled || change == protocol.ChangedTime || change == protocol.ChangedPlace
+	})
+}
+
+// IsFor reports whether a delivery invites to a meeting with that start.
+func IsFor(d sendqueue.Delivery, starts time.Time) bool {
+	var metadata emailMetadata
+	return json.Unmarshal(d.Metadata, &metadata) == nil && !metadata.Cancelled && metadata.Starts.Equal(starts)
+}
+
 // RecipientStatuses returns the invitation status of all invitees in order of precedence, followed by that of former
 // invitees. The last argument is the latest version of the invitation that was sent.
 func RecipientStatuses(
 	m meeting.State,
-	contacts map[roster.PersonID]roster.Contact,
-	deliveries []mailqueue.Delivery,
+	addressOf func(roster.PersonID) string,
+	deliveries []sendqueue.Delivery,
 ) (all []Status, last Revision, err error) {
 	byPerson := map[roster.PersonID]*Status{}
-	for _, delivery := range deliveries {
+	for _, delivery := range sendqueue.Primary(deliveries) {
 		var metadata emailMetadata
 		if err := json.Unmarshal(delivery.Metadata, &metadata); err != nil {
 			return nil, last, fmt.Errorf("e-mail to %s: %w", delivery.Person, err)
@@ -53,7 +71,7 @@ func RecipientStatuses(
 		if meetingRevision.Sequence > last.Sequence || (meetingRevision.Sequence == last.Sequence && !meetingRevision.Cancelled) {
 			last = meetingRevision
 		}
-		if delivery.State == mailqueue.Replaced {
+		if delivery.State == sendqueue.Replaced {
 			continue
 		}
 
@@ -65,7 +83,7 @@ func RecipientStatuses(
 
 		s.LastDelivery = delivery
 		s.LastRevision = revision
-		if delivery.State == mailqueue.Sent {
+		if delivery.State == sendqueue.Sent {
 			s.LastSent = revision
 			s.deliveredToAddress = delivery.Address
 		}
@@ -87,7 +105,7 @@ func RecipientStatuses(
 		}
 
 		s.Participant = p
-		s.Address = contacts[id].Mail
+		s.Address = addressOf(id)
 		all = append(all, s)
 	}
 
@@ -106,7 +124,7 @@ func RecipientStatuses(
 // server refused a newer e-mail, the earlier invitation is still treated as valid.
 func (s Status) HasValidInvitation() bool {
 	wasInvited := s.LastSent.Sequence > 0 && !s.LastSent.Cancelled
-	return !s.LastRevision.Cancelled && (s.LastDelivery.State == mailqueue.Waiting || wasInvited)
+	return !s.LastRevision.Cancelled && (s.LastDelivery.State == sendqueue.Waiting || wasInvited)
 }
 
 // AddressFor returns the address to which the e-mail about this revision of the invitation goes, or "" if there is
@@ -147,17 +165,18 @@ func (inv Invitation) DescribeInvitee(s Status, copies Copies) protocol.Invitee 
 		Name:        s.Name,
 		Mail:        s.Address,
 		State:       string(last.State),
+		Channel:     last.Channel,
 		At:          last.At,
 		Code:        last.Code,
 		ServerReply: last.ServerReply,
 		Text:        inv.personalText(s),
 	}
-	if last.State == mailqueue.Sent && s.LastRevision.Cancelled {
+	if last.State == sendqueue.Sent && s.LastRevision.Cancelled {
 		out.State = protocol.EmailWithdrawn
 	}
 
 	held := s.LastSent
-	if last.State == mailqueue.Waiting {
+	if last.State == sendqueue.Waiting {
 		held = s.LastRevision
 	}
 
@@ -184,8 +203,8 @@ func (inv Invitation) DescribeInvitee(s Status, copies Copies) protocol.Invitee 
 const defaultEmailExpiry = 48 * time.Hour
 
 // BuildMailing builds the mailing for the given recipients.
-func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (mailqueue.Mailing, error) {
-	out := mailqueue.Mailing{ID: id, MeetingID: inv.Meeting, QueuedAt: inv.At, Expires: inv.Revision.Starts}
+func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (sendqueue.Mailing, error) {
+	out := sendqueue.Mailing{ID: id, MeetingID: inv.Meeting, QueuedAt: inv.At, Expires: inv.Revision.Starts}
 	if !out.Expires.After(inv.At) {
 		out.Expires = inv.At.Add(defaultEmailExpiry)
 	}
@@ -203,13 +222,14 @@ func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (m
 		meta.Cancelled = withdrawn
 		meta.Items = s.items
 		meta.CalendarEntry = inv.calendarEntryFor(s.LastSent)
+		meta.LastCancel = s.LastSent.lastCancelBefore(meta.isCalledOff())
 
 		if email.Metadata, err = json.Marshal(meta); err != nil {
 			return out, err
 		}
 
 		needsAttachment = needsAttachment || !email.NoAttachments
-		out.Emails = append(out.Emails, email)
+		out.Messages = append(out.Messages, email)
 	}
 
 	if needsAttachment {
@@ -217,7 +237,7 @@ func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (m
 		if err != nil {
 			return out, err
 		}
-		out.Attachments = []mailqueue.Attachment{f}
+		out.Attachments = []sendqueue.Attachment{f}
 	}
 
 	return out, nil

@@ -24,7 +24,7 @@ import (
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/files/convert/office"
 	"phonghop/server/internal/files/ocr"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/ops/backup"
 	"phonghop/shared/protocol"
 )
@@ -57,7 +57,7 @@ func institutionCert(from, until time.Time) []*x509.Certificate {
 }
 
 func failedMail(code string) Finding {
-	return mailFinding("mail.example.vn", &mailqueue.SendFailure{Code: code, ServerReply: "554 no"})
+	return mailFinding("mail.example.vn", &sendqueue.SendFailure{Code: code, ServerReply: "554 no"})
 }
 
 // findingCases lists every possible finding with inputs that produce it.

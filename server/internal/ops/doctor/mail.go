@@ -4,14 +4,14 @@ import (
 	"context"
 	"slices"
 
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/shared/protocol"
 )
 
-// MailServer is implemented by mailqueue.Service.
+// MailServer is implemented by sendqueue.Service.
 type MailServer interface {
 	Settings() protocol.MailSettings
-	Check(ctx context.Context) *mailqueue.SendFailure
+	Check(ctx context.Context) *sendqueue.SendFailure
 }
 
 // checkMail reports nothing outside the running server, because the settings may be in its database.
@@ -33,7 +33,7 @@ var explainedMailCodes = []string{
 }
 
 // mailFinding reports a failure as a warning, because meetings work without e-mail.
-func mailFinding(host string, f *mailqueue.SendFailure) Finding {
+func mailFinding(host string, f *sendqueue.SendFailure) Finding {
 	const id = "mail"
 	switch {
 	case host == "":

@@ -6,23 +6,23 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/domain/roster"
 )
 
 // sharedMailQueue is a room's mail queue that takes contact details from the shared directory.
 type sharedMailQueue struct {
-	mailqueue.Store
+	sendqueue.Store
 	directory *SharedDirectory
 }
 
 // MailQueue wraps a room's mail queue so that contact details come from the shared directory.
-func (c *SharedDirectory) MailQueue(queue mailqueue.Store) mailqueue.Store {
+func (c *SharedDirectory) MailQueue(queue sendqueue.Store) sendqueue.Store {
 	return sharedMailQueue{queue, c}
 }
 
-// SetContact implements mailqueue.Store. It does nothing for a person of another room.
+// SetContact implements sendqueue.Store. It does nothing for a person of another room.
 func (q sharedMailQueue) SetContact(ctx context.Context, person roster.PersonID, contact roster.Contact) error {
 	err := q.directory.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
 		if contact == (roster.Contact{}) {
@@ -49,7 +49,7 @@ func (q sharedMailQueue) SetContact(ctx context.Context, person roster.PersonID,
 	return nil
 }
 
-// Contacts implements mailqueue.Store.
+// Contacts implements sendqueue.Store.
 func (q sharedMailQueue) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {
 	rows, _ := q.directory.pool.Query(ctx, `SELECT person, mail, phone FROM contact c
 		WHERE EXISTS (SELECT FROM member WHERE person = c.person AND room = $1)`, q.directory.room)

@@ -12,7 +12,7 @@ import (
 	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/gate"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/postgres/pgtest"
@@ -42,9 +42,9 @@ func TestNotes(t *testing.T) {
 }
 
 func TestMailQueue(t *testing.T) {
-	storetest.RunMailQueueStoreTests(t, func(t *testing.T) func() mailqueue.Store {
+	storetest.RunMailQueueStoreTests(t, func(t *testing.T) func() sendqueue.Store {
 		open := newDatabaseReopenFunc(t)
-		return func() mailqueue.Store { return open().MailQueue() }
+		return func() sendqueue.Store { return open().MailQueue() }
 	})
 }
 

@@ -8,7 +8,7 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/server/internal/files/document"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 )
 
 func testLogFindsEntriesByText(t *testing.T, open func() engine.Log) {
@@ -76,7 +76,7 @@ func testNotesDeletePerson(t *testing.T, open func() privatenotes.Store) {
 }
 
 // wantAddressForgotten checks ForgetAddresses. Of the deliveries, the first must be the only finished one of its person.
-func wantAddressForgotten(t *testing.T, s mailqueue.Store, deliveries []mailqueue.Delivery) {
+func wantAddressForgotten(t *testing.T, s sendqueue.Store, deliveries []sendqueue.Delivery) {
 	t.Helper()
 	if err := s.ForgetAddresses(t.Context(), deliveries[0].Person); err != nil {
 		t.Fatal(err)

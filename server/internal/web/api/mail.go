@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -34,16 +34,16 @@ func (h *RoomHandler) releaseMail(r httpx.Request, body protocol.MailRelease) er
 // serveMailSettings returns the mail settings, without the password.
 func (h *RoomHandler) serveMailSettings(httpx.Request) (protocol.MailSettings, error) {
 	out := h.Mail.Settings()
-	out.Failure = h.Mail.FailureCode()
+	out.Failure = h.Mail.FailureCode(protocol.ByEmail)
 	return out, nil
 }
 
 // saveMailSettings replaces the mail settings.
 func (h *RoomHandler) saveMailSettings(r httpx.Request, body protocol.MailSettings) (out protocol.MailSettings, err error) {
 	err = h.Mail.SaveSettings(r.Context(), body, r.Caller.Person.ID)
-	if field, invalid := errors.AsType[mailqueue.InvalidSettingError](err); invalid {
+	if field, invalid := errors.AsType[sendqueue.InvalidSettingError](err); invalid {
 		return out, httpx.NewBadRequestError(string(field))
-	} else if errors.Is(err, mailqueue.ErrFixedSettings) {
+	} else if errors.Is(err, sendqueue.ErrFixedSettings) {
 		return out, httpx.NewError(http.StatusConflict, string(meeting.BadState), "fixed")
 	}
 	return h.Mail.Settings(), err
@@ -52,9 +52,9 @@ func (h *RoomHandler) saveMailSettings(r httpx.Request, body protocol.MailSettin
 // sendTestMail sends a test message and returns the mail server's answer.
 func (h *RoomHandler) sendTestMail(r httpx.Request, body protocol.MailTest) (out protocol.MailTestResult, err error) {
 	switch {
-	case !mailqueue.IsAddress(body.To):
+	case !sendqueue.IsAddress(body.To):
 		return out, httpx.NewBadRequestError("to")
-	case !h.Mail.Enabled():
+	case !h.Mail.HasChannel(protocol.ByEmail):
 		return out, httpx.NewError(http.StatusConflict, string(meeting.BadState), "mail")
 	}
 

@@ -11,7 +11,8 @@ import (
 	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/export"
 	"phonghop/server/internal/files/gate"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/notice"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -22,7 +23,8 @@ import (
 
 // MeetingHandler serves meetings, their commands and their votes.
 type MeetingHandler struct {
-	Mail      *mailqueue.Service
+	Mail      *sendqueue.Service
+	Notices   *notice.Service
 	Restore   *restorestate.State
 	Registry  *engine.Registry
 	AuditLog  *audit.Log
@@ -78,7 +80,8 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	}
 
 	out.Bookings = h.Registry.Catalog().Bookings(r.Caller.ID())
-	out.UnitInvitations = h.Registry.Catalog().UnansweredUnitInvitations(r.Caller.ID())
+	out.UnitInvitations = h.Registry.UnansweredUnitInvitations(r.Caller.Person.ID)
+	out.Owed, out.Reminded = h.Notices.Owed(r.Caller.Person.ID)
 	out.Received = h.Registry.Catalog().Received(r.Caller.ID())
 	out.ClockInDoubt = h.Registry.Clock().IsInDoubt()
 	out.RestoredTo = h.Restore.RecentBackupAt(h.Registry.Now())

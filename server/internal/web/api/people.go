@@ -13,7 +13,7 @@ import (
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/files/document"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/ws"
 	"phonghop/shared/domain/org"
@@ -28,7 +28,7 @@ type PeopleHandler struct {
 	Registry       *engine.Registry
 	Accounts       *account.Service
 	AuditLog       *audit.Log
-	Mail           *mailqueue.Service
+	Mail           *sendqueue.Service
 	Identity       *identity.Service
 	Directory      Directory // nil on a single server
 	Workbooks      document.JobRunner

@@ -10,7 +10,7 @@ import (
 	"phonghop/docs/images"
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
@@ -25,7 +25,7 @@ type RoomHandler struct {
 	Auth                                *httpx.Authenticator
 	Registry                            *engine.Registry
 	KV                                  kvstore.Store // for a setting that needs no service of its own
-	Mail                                *mailqueue.Service
+	Mail                                *sendqueue.Service
 	Translator                          *httpx.Translator
 	RoomID, ProgramVersion, Fingerprint string
 	CheckHealth                         func(ctx context.Context, language string) (protocol.HealthReport, error) // may be nil

@@ -14,7 +14,7 @@ import (
 
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/notify/mailqueue"
+	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
@@ -70,9 +70,9 @@ func (t *Trail) RecordExcerpt(r *http.Request, f File) {
 }
 
 // RecordMailing records the attachments of queued e-mails, with the names of their recipients.
-func (t *Trail) RecordMailing(ctx context.Context, m mailqueue.Mailing) {
+func (t *Trail) RecordMailing(ctx context.Context, m sendqueue.Mailing) {
 	var names []string
-	for _, email := range m.Emails {
+	for _, email := range m.Messages {
 		if !email.NoAttachments {
 			names = append(names, cmp.Or(t.Log.NameOf(string(email.Person)), string(email.Person)))
 		}

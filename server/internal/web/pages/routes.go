@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/files/gate"
+	"phonghop/server/internal/notify/replylink"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/server/internal/web/installers"
@@ -26,6 +27,7 @@ type Handler struct {
 	Identity          *identity.Service
 	Installers        *installers.Store
 	Gate              *gate.Gate
+	ReplyLinks        *replylink.Service
 	WebClient         WebClient        // may be nil
 	Certificates      CertificateStore // may be nil
 	CACertPEM         []byte
@@ -66,6 +68,16 @@ func (h *Handler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Start an OpenID Connect sign-in", Public: true, Status: http.StatusSeeOther})
 	r.HandleHTTP("GET /sign-in/office/callback", h.finishOIDC,
 		httpx.Route{Summary: "Finish an OpenID Connect sign-in and show its code", Public: true, Produces: "html"})
+	r.HandleHTTP("GET "+replylink.PathPrefix+"{token}", h.showReply,
+		httpx.Route{Summary: "Show the page on which an invitee replies", Public: true, Produces: "html"})
+	r.HandleHTTP("POST "+replylink.PathPrefix+"{token}", h.recordReply, httpx.Route{
+		Summary:  "Reply to an invitation by its link",
+		Public:   true,
+		Routine:  true,
+		Status:   http.StatusSeeOther,
+		Consumes: "application/x-www-form-urlencoded",
+	})
+
 	r.HandleHTTP("GET /read", h.requireSignInForPage(h.showNoScriptMeetingList),
 		httpx.Route{Summary: "List meetings without scripts", Public: true, Produces: "html"})
 	r.HandleHTTP("GET /read/sign-in{?q,person,password,then}", h.showSignIn,

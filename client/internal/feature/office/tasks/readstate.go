@@ -119,16 +119,20 @@ type Alerts struct {
 	// RemovedTasks lists the unfinished tasks that have left the user's list, usually by reassignment. Each has only its
 	// ID and description.
 	RemovedTasks []task.Task
-	// Reminders lists this morning's reminders.
-	Reminders []Reminder
 }
 
 // quietHours is the period of the night during which no task alerts are shown.
 var quietHours = task.QuietHours{From: 22 * time.Hour, To: 6 * time.Hour}
 
+// IsQuietTime reports whether it is night, when no alerts are shown.
+func (svc *Service) IsQuietTime() bool {
+	at := svc.now()
+	return quietHours.NextAllowedTime(at).After(at)
+}
+
 // TakeTaskAlerts returns the alerts to show now. Each alert is returned only once on this device.
 func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
-	if at := svc.now(); quietHours.NextAllowedTime(at).After(at) {
+	if svc.IsQuietTime() {
 		return alerts
 	}
 
@@ -150,11 +154,6 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 	alerts.RemovedTasks = svc.seenTasks.takeRemovedTasks(s.view)
 	if len(alerts.RemovedTasks) > 0 {
 		svc.device.MarkChanged()
-	}
-
-	alerts.Reminders = svc.Reminders()
-	if len(alerts.Reminders) > 0 {
-		svc.MarkRemindersShown()
 	}
 
 	return alerts

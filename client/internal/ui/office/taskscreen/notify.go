@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// NotifyUpdates shows a toast and a system notification when the user's tasks change. Once each morning it also
-// announces the tasks that are due. While a ballot is on the screen, these notifications are postponed.
+// NotifyUpdates shows a toast and a system notification when the user's tasks change. While
+// a ballot is on the screen, these notifications are postponed.
 func NotifyUpdates(env shell.Env) {
 	if !env.Shell.CanShowPrompts() {
 		return
@@ -18,8 +18,6 @@ func NotifyUpdates(env shell.Env) {
 	w := env.Tasks.TakeTaskAlerts()
 	var caption string
 	switch {
-	case len(w.Reminders) > 0:
-		caption = i18n.N("task.morning", len(w.Reminders))
 	case len(w.ChangedTasks) > 1:
 		caption = i18n.N("task.news", len(w.ChangedTasks))
 	case len(w.ChangedTasks) == 1 && w.ChangedTasks[0].State == task.Open && w.ChangedTasks[0].IsAssignee:
