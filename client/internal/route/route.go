@@ -180,7 +180,14 @@ type Signature struct {
 type SigningKeys struct{}
 
 // Task is the page of a task.
-type Task struct{ ID task.ID }
+type Task struct {
+	ID task.ID
+	// EntersResult also opens the form for entering the result on the assignee's behalf, if the user may do that.
+	EntersResult bool
+}
+
+// TaskGroup is the page of one task that was given to several assignees. Task is the ID of any assignee's task.
+type TaskGroup struct{ Task task.ID }
 
 // TaskOrigin is the conclusion that a task came from, or its meeting if the user sees no such conclusion.
 type TaskOrigin struct {
@@ -306,6 +313,7 @@ func (ListedOfficialDocument) isRoute() {}
 func (Signature) isRoute()              {}
 func (SigningKeys) isRoute()            {}
 func (Task) isRoute()                   {}
+func (TaskGroup) isRoute()              {}
 func (TaskOrigin) isRoute()             {}
 func (Poll) isRoute()                   {}
 func (LibraryCopy) isRoute()            {}
