@@ -1,8 +1,6 @@
 package protocol
 
 import (
-	"time"
-
 	"phonghop/shared/domain/meeting"
 )
 
@@ -26,8 +24,6 @@ type ConsultationStatus struct {
 	IsAdvisory bool `json:"is_advisory,omitempty"`
 	// Answer is AnswerAwaited, AnswerGiven or AnswerLate if the caller was asked, and otherwise empty.
 	Answer string `json:"answer,omitempty"`
-	// Reminded is the time of the last reminder.
-	Reminded time.Time `json:"reminded,omitzero"`
 	// ReportedIn is the ID of the meeting on whose agenda the result was put.
 	ReportedIn string `json:"reported_in,omitempty"`
 	// SummaryHash and SummaryTitle identify the issued summary that is in force, if any.

@@ -11,9 +11,8 @@ type (
 		Title        string       `json:"title"` // item title
 		MeetingTitle string       `json:"meeting_title"`
 		Starts       time.Time    `json:"starts,omitzero"`
-		Due          string       `json:"due"`               // due date, as 2006-01-02 in Vietnam time
-		Awaited      bool         `json:"awaited,omitempty"` // a submission is still expected
-		Reminded     time.Time    `json:"reminded,omitzero"`
+		Due          string       `json:"due"`                   // due date, as 2006-01-02 in Vietnam time
+		Awaited      bool         `json:"awaited,omitempty"`     // a submission is still expected
 		Submissions  []Submission `json:"submissions,omitempty"` // the caller's own, oldest first
 	}
 

@@ -26,7 +26,6 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 		IsRestricted: s.IsRestrictedConsultation(),
 		Asked:        len(members),
 		Questions:    len(questions),
-		Reminded:     s.RemindedAt,
 		ReportedIn:   s.Consultation.ReportedIn,
 	}
 

@@ -28,7 +28,6 @@ func submissionRequests(id string, s meeting.State) map[string][]protocol.Submis
 			Starts:       s.Starts,
 			Due:          secretariatState.SubmissionRequest.Due,
 			Awaited:      s.AwaitsSubmission(item),
-			Reminded:     secretariatState.SubmissionRequest.RemindedAt,
 		}
 
 		for _, submission := range secretariatState.Submissions {

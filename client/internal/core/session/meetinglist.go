@@ -18,6 +18,7 @@ const (
 	meetingListRecordName    = "meeting-list"
 	submissionsDueRecordName = "submissions-due"
 	nonMeetingsRecordName    = "non-meetings"
+	owedRecordName           = "owed"
 	otherRoomsRecordName     = "other-rooms"
 )
 
@@ -92,6 +93,7 @@ func (l *MeetingList) loadRecords(area *cache.Area) {
 	l.isLoaded = area.LoadJSON(meetingListRecordName, &l.list.Meetings)
 	area.LoadJSON(submissionsDueRecordName, &l.list.SubmissionRequests)
 	area.LoadJSON(nonMeetingsRecordName, &l.list.NonMeetings)
+	area.LoadJSON(owedRecordName, &l.list.Owed)
 	area.LoadJSON(otherRoomsRecordName, &l.list.OtherRooms)
 }
 
@@ -101,6 +103,7 @@ func (l *MeetingList) encodeRecords(records map[string][]byte) (err error) {
 	records[meetingListRecordName], err = json.Marshal(l.list.Meetings)
 	records[submissionsDueRecordName] = encodeUnlessEmpty(l.list.SubmissionRequests)
 	records[nonMeetingsRecordName] = encodeUnlessEmpty(l.list.NonMeetings)
+	records[owedRecordName] = encodeUnlessEmpty(l.list.Owed)
 	records[otherRoomsRecordName] = encodeUnlessEmpty(l.list.OtherRooms)
 	return err
 }

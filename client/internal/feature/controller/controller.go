@@ -7,6 +7,7 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/home/drafts"
+	"phonghop/client/internal/feature/home/owed"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/meeting/exports"
 	"phonghop/client/internal/feature/office/consultations"
@@ -32,6 +33,7 @@ type Controller struct {
 	Reader       *reader.Service
 	Annotations  *annotations.Service
 	Drafts       *drafts.Service
+	Owed         *owed.Service
 	Votes        *votes.Service
 	Chair        *chair.Service
 	RollCall     *rollcall.Service
@@ -61,6 +63,7 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.Reader = reader.New(c.Device, c.Agenda)
 	c.Annotations = annotations.New(c.Device, c.Agenda, c.Reader)
 	c.Drafts = drafts.New(c.Device)
+	c.Owed = owed.New(c.Device)
 	c.Votes = votes.New(c.Device, c.Agenda, ballotDelay)
 	c.Chair = chair.New(c.Device, c.Agenda, c.Annotations)
 	c.RollCall = rollcall.New(c.Device)

@@ -3,12 +3,14 @@
 package controller
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/poll"
 )
 
@@ -25,16 +27,9 @@ func findVoteInAgenda(d *testDevice, ref agenda.VoteRef) (agenda.ItemVote, bool)
 }
 
 func countPendingOpinions(d *testDevice, meetingID string) int {
-	all := d.Agenda.Meetings()
-	for _, list := range [][]agenda.MeetingRow{all.Running, all.Upcoming, all.Past} {
-		for _, m := range list {
-			if m.ID == meetingID {
-				return len(m.PendingOpinions)
-			}
-		}
-	}
-
-	return -1
+	return len(slices.DeleteFunc(d.Owed.InMeetings(), func(o obligation.Obligation) bool {
+		return o.Kind != obligation.AdvanceVote || o.Meeting != meetingID
+	}))
 }
 
 func TestVoteInAdvance(t *testing.T) {

@@ -32,7 +32,7 @@ type taskScenario struct {
 func (c *taskScenario) advanceClockToMorning(day int) func(who string) string {
 	c.Helper()
 	c.room.AdvanceClock(time.Date(2040, 2, day, 8, 0, 0, 0, workday.VietnamTimeZone).Sub(c.room.Now()))
-	letters := c.room.SendReminders()
+	letters := c.room.DeliverNotices()
 	return func(who string) string { return letters[who] }
 }
 
@@ -65,21 +65,22 @@ func TestTaskLifecycle(t *testing.T) {
 	c := &taskScenario{T: t, room: r, secretary: startDevice(t, t.TempDir()), assignee: startDevice(t, t.TempDir())}
 	c.secretary.signIn(r, servertest.Secretary, false)
 	c.assignee.signIn(r, servertest.Delegate, false)
-	r.SendReminders()
+	r.SetAddresses()
 	c.assignTasksFromConclusion()
+	c.assertEmail(r.DeliverNotices()[servertest.Delegate], "Giao nhiệm vụ: Giao Lưu Thị Hoài Ngân hoàn thiện phương án")
 	c.acceptAndReport()
 
-	c.assertEmail(c.advanceClockToMorning(3)(servertest.Delegate), "còn 5 ngày làm việc")
+	c.assertEmail(c.advanceClockToMorning(3)(servertest.Delegate), "Nhắc nhiệm vụ: Giao Lưu Thị Hoài Ngân hoàn thiện")
 	c.assertEmail(c.advanceClockToMorning(7)(servertest.Delegate), "")
 
 	// the second-to-last working day before the holidays
-	c.assertEmail(c.advanceClockToMorning(8)(servertest.Delegate), "còn 2 ngày làm việc")
+	c.assertEmail(c.advanceClockToMorning(8)(servertest.Delegate), "Nhắc nhiệm vụ: Giao Lưu Thị Hoài Ngân hoàn thiện")
 	c.assertEmail(c.advanceClockToMorning(15)(servertest.Delegate), "") // the deadline, which is a day off
-	c.assertEmail(c.advanceClockToMorning(17)(servertest.Delegate), "hôm nay là hạn cuối")
+	c.assertEmail(c.advanceClockToMorning(17)(servertest.Delegate), "Hạn: ngày 15 tháng 02 năm 2040.")
 	late := c.advanceClockToMorning(20)
-	c.assertEmail(late(servertest.Delegate), "đã quá hạn 1 ngày làm việc")
+	c.assertEmail(late(servertest.Delegate), "đã quá hạn")
 	c.assertEmail(late(servertest.Chair), "")
-	c.assertEmail(c.advanceClockToMorning(22)(servertest.Chair), "Lưu Thị Hoài Ngân chưa hoàn thành, đã quá hạn 3 ngày làm việc")
+	c.assertEmail(c.advanceClockToMorning(22)(servertest.Chair), "Chưa hoàn thành: Giao Lưu Thị Hoài Ngân")
 
 	c.submitAndConfirm()
 	c.reviewAtNextMeeting()

@@ -32,7 +32,6 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	out.DelegateCount = people.DelegateCount
 	out.GuestCount = people.GuestCount
 	out.InvitationResponses = people.InvitationResponses.withCheckIns(s)
-	out.InvitationResponses.RemindedAt = c.RemindedAt()
 	out.UnitRows = invitedUnitRows(s.InvitedUnits, v.Roster, org.DateOf(c.Now))
 	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft
 	out.addScheduleActionsAndConflicts(v, s)

@@ -2,7 +2,6 @@ package desk
 
 import (
 	"slices"
-	"time"
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/meeting/agenda"
@@ -31,8 +30,6 @@ type InvitationResponsesView struct {
 	Rows                                                       []InviteeResponseRow
 	// CanRecordResponses means that the user may record responses and send reminders.
 	CanRecordResponses bool
-	// RemindedAt is when the last reminder was sent, or zero.
-	RemindedAt time.Time
 }
 
 // InviteeCount returns the number of invitees.

@@ -76,7 +76,6 @@ type ItemSubmissionsRow struct {
 	SubmitterName string
 	// SubmissionExpected means that a submission is still expected. Overdue means that its deadline has passed.
 	SubmissionExpected, Overdue bool
-	RemindedAt                  time.Time
 	AwaitingReview              []SubmissionRow
 }
 
@@ -108,13 +107,8 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 			Submitter:          d.SubmissionRequest.From,
 			DueDate:            d.SubmissionRequest.Due,
 			SubmitterName:      asked.Name,
-			RemindedAt:         d.SubmissionRequest.RemindedAt,
 			SubmissionExpected: s.AwaitsSubmission(i.ID),
 		}
-		if agenda.HasUnsent(c.MeetingContext, func(r meeting.RemindSubmitter) bool { return r.Item == i.ID }) {
-			row.RemindedAt = time.Time{}
-		}
-
 		row.Overdue = row.SubmissionExpected && row.DueDate < today
 		for _, p := range d.Submissions {
 			if p.State == secretariat.Submitted && s.AcceptsSubmissions(i.ID) {

@@ -24,6 +24,7 @@ import (
 	"phonghop/client/internal/ui/sitting/attendancescreen"
 	"phonghop/client/internal/ui/sitting/projectorscreen"
 	"phonghop/client/internal/ui/sitting/voteview"
+	"phonghop/shared/domain/obligation"
 )
 
 // App is the user interface of one window. It implements shell.Router.
@@ -60,6 +61,7 @@ func Start(services *controller.Controller, window fyne.Window, options shell.Op
 	attendancescreen.AddGuestCallPrompt(env)
 	homescreen.AddClockPrompt(env)
 	homescreen.AddRestorePrompt(env)
+	homescreen.AddReminderPrompt(env)
 
 	var ballot shell.BallotOverlay
 	if !options.ShowProjectorView {
@@ -127,7 +129,17 @@ func (a *App) BeforeDraw() {
 // AfterDraw implements shell.Router.
 func (a *App) AfterDraw() {
 	if !a.Agenda.IsInOtherSitting("") { // the alerts are kept until the sitting ends
+		homescreen.NotifyReminders(a.Env)
 		taskscreen.NotifyUpdates(a.Env)
+	}
+
+	switch top := a.Shell.TopView().(type) {
+	case taskView:
+		a.Owed.MarkSeen(obligation.Subject{Task: top.TaskID()})
+	case pollView:
+		a.Owed.MarkSeen(obligation.Subject{Meeting: top.ConsultationID()})
+	case *agendascreen.Page:
+		a.Owed.MarkSeen(obligation.Subject{Meeting: top.MeetingID})
 	}
 
 	cover.CacheOf(a.Env).Update()

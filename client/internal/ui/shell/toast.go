@@ -9,6 +9,8 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/shared/domain/obligation"
+	"phonghop/shared/protocol"
 )
 
 // How long a toast stays visible.
@@ -139,4 +141,11 @@ func (s *Shell) placeMessages() {
 	}
 	s.noticeSummary.Update(s.layers)
 	s.toast.AvoidControls()
+}
+
+// Remind reminds everybody who owes the user something of a kind about a subject. A panel then says who was reached.
+func (s *Shell) Remind(kind obligation.Kind, subject obligation.Subject) {
+	s.services.Owed.Remind(func(r protocol.WaitingRow) bool {
+		return r.Obligation.Kind == kind && r.Obligation.Subject == subject
+	}, s.Host.Lifecycle.MainThreadCallback(s.ShowCommandResult))
 }

@@ -1,5 +1,5 @@
-// Package inbox builds the list of everything that waits for the user ("Cần xử lý") from the view models of the other
-// features. It has no state: a row exists as long as its source says that the step is open.
+// Package inbox builds the list of everything that waits for the user ("Cần xử lý"): their obligations, and news from the
+// view models of the other features. It has no state: a row exists as long as its source says that the step is open.
 package inbox
 
 import (
@@ -9,18 +9,17 @@ import (
 	"time"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/home/drafts"
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/feature/office/tasks"
 	"phonghop/client/internal/feature/official/officialdocs"
 	"phonghop/client/internal/route"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
-	"phonghop/shared/domain/task"
+	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
@@ -47,9 +46,10 @@ var (
 	ReadDocument      = Kind{"inbox.read_document", icons.FileText}
 	ReadVersion       = Kind{"inbox.read_version", icons.FileDiff}
 	SubmitDocuments   = Kind{"inbox.submit_documents", icons.Upload}
-	AcceptTask        = Kind{"inbox.accept_task", icons.ListChecks}
+	ReviewDocuments   = Kind{"inbox.review_documents", icons.FileText}
+	DoTask            = Kind{"inbox.do_task", icons.ListChecks}
+	HelpWithTask      = Kind{"inbox.help_with_task", icons.ListChecks}
 	ReworkTask        = Kind{"task.did.returned", icons.Undo2}
-	ReportOnTask      = Kind{"inbox.report_on_task", icons.ListChecks}
 	ReadResult        = Kind{"inbox.read_result", icons.ListChecks} // that somebody entered for the user
 	ConfirmTask       = Kind{"inbox.confirm_task", icons.ListChecks}
 	DecideOnTask      = Kind{"inbox.decide_on_task", icons.ListChecks} // a question, a request, or a person who has left
@@ -89,32 +89,32 @@ type Row struct {
 	// Route is where the row leads. It is nil for the kinds that the home screen handles itself, with the fields below.
 	Route route.Route
 
-	Meeting  string
-	Item     meeting.ItemID
-	Vote     meeting.VoteID
-	Official officialdocs.InboxEntry
-	Room     string
-	Refused  drafts.RefusedText
+	// Subject is that of the row's obligation, or zero.
+	Subject    obligation.Subject
+	IsReminded bool
+	Official   officialdocs.InboxEntry
+	Room       string
+	Refused    drafts.RefusedText
 }
 
 // Sources holds the view models of one user.
 type Sources struct {
-	Meetings    agenda.MeetingsView
-	Updates     []agenda.ReadingListEntry
-	Polls       []consultations.Row
-	Submissions []desk.SubmissionDueRow
-	Tasks       tasks.Board
-	Official    []officialdocs.InboxEntry
-	Unread      []officialdocs.InboxEntry
-	Refused     []drafts.RefusedText
+	Meetings agenda.MeetingsView
+	Updates  []agenda.ReadingListEntry
+	Owed     []obligation.Obligation // in meetings and polls
+	Reminded map[obligation.ID]bool
+	DaysOff  workday.Calendar
+	Now      time.Time
+	Tasks    tasks.Board
+	Official []officialdocs.InboxEntry
+	Unread   []officialdocs.InboxEntry
+	Refused  []drafts.RefusedText
 }
 
 // Build returns the rows: those about lost work first, then late ones, then by due date, then those without one. Equal
 // rows keep their order.
 func Build(s Sources) []Row {
-	rows := slices.Concat(
-		s.roleRows(), s.objectionRows(), s.officialRows(), s.pollRows(), s.meetingRows(), s.submissionRows(), s.taskRows(), s.updateRows(),
-	)
+	rows := slices.Concat(s.roleRows(), s.objectionRows(), s.officialRows(), s.owedRows(), s.meetingRows(), s.taskRows(), s.updateRows())
 	rank := func(r Row) int { return slices.Index([]bool{r.IsLate, !r.Due.IsZero(), true}, true) }
 	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Or(rank(a)-rank(b), a.Due.Compare(b.Due)) })
 	return append(s.lossRows(), rows...)
@@ -138,9 +138,6 @@ func (s Sources) lossRows() (out []Row) {
 func (s Sources) roleRows() (out []Row) {
 	if m := s.Meetings.Maintenance; (m.AuditAlert || m.PINGuessing) && s.Meetings.Me.Has(roster.Auditor) {
 		out = append(out, Row{Kind: ReadAuditAlert, IsNew: true, Route: route.Administration{Section: "log"}})
-	}
-	if s.Meetings.List.UnitInvitations > 0 {
-		out = append(out, Row{Kind: NameAttendees, Route: route.Administration{Section: "invitation"}})
 	}
 	if s.Meetings.NeedsSetup {
 		out = append(out, Row{Kind: SetUpOffice, Route: route.Administration{Section: "overview"}})
@@ -190,10 +187,14 @@ var kindByStep = map[official.Step]Kind{
 	official.StepAmend: AmendOfficial, official.StepTransfer: TransferOfficial, official.StepNewSigner: ChooseSigner,
 }
 
+// officialRows has every step of a document, including those for which nobody else waits.
 func (s Sources) officialRows() (out []Row) {
 	for _, e := range s.Official {
 		if kind, ok := kindByStep[e.Step]; ok {
-			out = append(out, Row{Kind: kind, Source: e.MeetingTitle, Due: e.CommentsUntil, Official: e, Route: routeTo(e)})
+			row := Row{Kind: kind, Source: e.MeetingTitle, Due: e.CommentsUntil, Official: e, Route: routeTo(e)}
+			row.Subject = obligation.Subject{Meeting: e.Meeting, Official: e.Ref}
+			row.IsReminded = slices.ContainsFunc(s.Owed, func(o obligation.Obligation) bool { return o.Subject == row.Subject && s.Reminded[o.ID()] })
+			out = append(out, row)
 		}
 	}
 	last := map[Kind]int{SignOfficial: 1} // the signer may have to wait for the paper
@@ -205,140 +206,144 @@ func routeTo(e officialdocs.InboxEntry) route.Route {
 	return route.ListedOfficialDocument{Meeting: e.Meeting, Ref: e.Ref, IsExternal: e.IsExternal}
 }
 
-var kindByStage = map[meeting.ConsultationStage]Kind{
-	meeting.StageOpen: AnswerPoll, meeting.StageSubmitted: ApprovePoll, meeting.StageReturned: CorrectPoll,
+// kindByObligation lacks the obligations about official documents; see officialRows.
+var kindByObligation = map[obligation.Kind]Kind{
+	obligation.Reply:           AnswerInvitation,
+	obligation.Attendees:       NameAttendees,
+	obligation.Documents:       SubmitDocuments,
+	obligation.DocumentsReview: ReviewDocuments,
+	obligation.AdvanceVote:     GiveOpinion,
+	obligation.PollApproval:    ApprovePoll,
+	obligation.PollCorrection:  CorrectPoll,
+	obligation.PollAnswer:      AnswerPoll,
+	obligation.TaskResult:      DoTask,
+	obligation.TaskHelp:        HelpWithTask,
+	obligation.TaskReview:      ConfirmTask,
+	obligation.TaskDecision:    DecideOnTask,
 }
 
-func (s Sources) pollRows() (out []Row) {
-	for _, p := range s.Polls {
-		if p.NeedsAction {
-			out = append(out, Row{
-				Kind:  kindByStage[meeting.ConsultationStage(p.Stage)],
-				Title: p.Title,
-				Due:   p.Deadline,
-				Route: route.Poll{ID: p.ID},
-			})
-		}
+// KindOf returns the kind of row for an obligation. It is zero for one without a row of its own.
+func KindOf(o obligation.Obligation) Kind {
+	switch {
+	case o.Kind == obligation.Reply && o.Occasion.Cause == obligation.Moved:
+		return AnswerAgain
+	case o.Kind == obligation.TaskResult && o.Occasion.Cause == obligation.Returned:
+		return ReworkTask
+	}
+	return kindByObligation[o.Kind]
+}
+
+func (s Sources) rowOf(o obligation.Obligation) Row {
+	row := Row{
+		Kind:       KindOf(o),
+		Title:      o.Title,
+		Source:     o.MeetingTitle,
+		Due:        o.Due,
+		IsLate:     o.IsLate(s.DaysOff, s.Now),
+		IsReminded: s.Reminded[o.ID()],
+		Subject:    o.Subject,
 	}
 
+	switch o.Kind {
+	case obligation.Reply:
+		row.Source = datefmt.TimeAndDate(o.Due.Local())
+	case obligation.Attendees:
+		row.Source = o.OwedByName
+		row.Route = route.Administration{Section: "invitation"}
+	case obligation.DocumentsReview:
+		row.Route = route.Meeting{ID: o.Meeting, Item: o.Item}
+	case obligation.PollApproval, obligation.PollCorrection, obligation.PollAnswer:
+		row.Route = route.Poll{ID: o.Meeting}
+	}
+	return row
+}
+
+func (s Sources) owedRows() (out []Row) {
+	for _, o := range s.Owed {
+		if KindOf(o) != (Kind{}) {
+			out = append(out, s.rowOf(o))
+		}
+	}
 	return out
 }
 
+// meetingRows returns the drafts that units have sent, and the invitations of other rooms, whose obligations this server does not have.
 func (s Sources) meetingRows() (out []Row) {
 	for _, m := range slices.Concat(s.Meetings.Running, s.Meetings.Upcoming) {
-		if m.Invitation.NeedsAnswer() && !agenda.IsSittingInProgress(m.Phase) {
-			row := Row{
-				Kind:    AnswerInvitation,
-				Title:   m.Title,
-				Source:  datefmt.TimeAndDate(m.Starts.Local()),
-				Meeting: m.ID,
-			}
-			if m.WasMoved {
-				row.Kind = AnswerAgain
-			}
-			if !m.Starts.Before(s.Meetings.Today) { // an adjourned meeting may have no new date yet
-				row.Due = m.Starts
-			}
-
-			out = append(out, row)
+		if !m.IsInCurrentRoom() && m.Invitation.NeedsAnswer() {
+			o := obligation.Obligation{Kind: obligation.Reply, Subject: obligation.Subject{Meeting: m.ID}, Title: m.Title, Due: m.Starts}
+			o.Lapses = true
+			out = append(out, s.rowOf(o))
 		}
-
 		if m.IsUnitDraft && s.Meetings.CanCreate && m.IsInCurrentRoom() {
 			out = append(out, Row{Kind: AcceptUnitDraft, Title: m.Title, Route: route.Meeting{ID: m.ID}})
 		}
-
-		for _, v := range m.PendingOpinions {
-			out = append(out, Row{
-				Kind:    GiveOpinion,
-				Title:   v.Question,
-				Source:  m.Title,
-				Due:     v.Deadline,
-				Meeting: m.ID,
-				Item:    v.Item,
-				Vote:    v.Vote,
-			})
-		}
 	}
 
 	return out
 }
 
-func (s Sources) submissionRows() (out []Row) {
-	for _, r := range s.Submissions {
-		if r.Awaited {
-			out = append(out, Row{
-				Kind:    SubmitDocuments,
-				Title:   r.Title,
-				Source:  r.MeetingTitle,
-				Due:     endOfDay(r.Due),
-				IsLate:  r.Overdue,
-				Meeting: r.Meeting,
-				Item:    meeting.ItemID(r.Item),
-			})
-		}
-	}
-
-	return out
-}
-
+// taskRows returns at most one row for each task, and one for all results of a group.
 func (s Sources) taskRows() (out []Row) {
+	rowByGroup := map[string]int{}
 	for _, list := range [][]tasks.TaskRow{s.Tasks.AssignedToUser, s.Tasks.AssignedByUser} {
 		for i := range list {
-			if t := &list[i]; t.NeedsAction || wasJustReturned(t) || hasUnreadResult(t) || needsReport(t, s.Meetings.Today) {
-				out = append(out, taskRow(t))
+			t := &list[i]
+			row := s.taskRow(t)
+			at, hasGroupRow := rowByGroup[t.GroupKey()]
+			switch isOfGroup := row.Kind == ConfirmTask && t.Group != ""; {
+			case row.Kind == Kind{}:
+			case isOfGroup && hasGroupRow:
+				out[at].Source += ", " + row.Source
+				out[at].Route = route.TaskGroup{Task: t.ID}
+			case isOfGroup:
+				rowByGroup[t.GroupKey()] = len(out)
+				fallthrough
+			default:
+				out = append(out, row)
 			}
 		}
 	}
+
 	return out
 }
 
-// needsReport reports whether the user's task is due or late, and they have neither reported today nor asked for more time.
-func needsReport(t *tasks.TaskRow, today time.Time) bool {
-	isDue := t.Overdue || (t.Due != "" && t.DaysFromDeadline == 0)
-	awaitsAssignee := !t.IsFinished() && t.State != task.Submitted && t.Extension.IsZero()
-	if !isDue || !t.IsAssignee || !awaitsAssignee {
-		return false
+func (s Sources) taskRow(t *tasks.TaskRow) (row Row) {
+	for _, o := range obligation.OfTask(t.Task) {
+		if row.Kind == (Kind{}) && o.IsOwedBy(s.Meetings.Me.ID) {
+			row = s.rowOf(o)
+		}
 	}
 
-	hasReportedToday := slices.ContainsFunc(t.Steps, func(s task.HistoryStep) bool {
-		return s.Kind == task.Reported{}.Kind() && s.By == t.Assignee.Person && !s.At.Before(today)
-	})
-	return !hasReportedToday
-}
-
-func taskRow(t *tasks.TaskRow) Row {
-	row := Row{
-		Kind:   DecideOnTask,
-		Source: t.Assignee.Name,
-		Due:    endOfDay(t.Due),
-		IsLate: t.Overdue,
-		IsNew:  t.HasUnseenChange,
-		Route:  route.Task{ID: t.ID},
+	switch {
+	case row.Kind != Kind{}:
+	case t.IsAssignee && t.HasUnseenChange && t.HasEnteredResult():
+		row = Row{Kind: ReadResult}
+	case t.CanTakeOver, t.IsApprover && t.NeedsRevision && !t.IsFinished():
+		row = Row{Kind: DecideOnTask}
+	default:
+		return Row{}
 	}
 
 	row.Title, _, _ = strings.Cut(t.Description, "\n")
-	switch {
-	case wasJustReturned(t):
-		row.Kind = ReworkTask
-		row.Source = t.Assigner.Name
-	case hasUnreadResult(t):
-		row.Kind = ReadResult
-		row.Source = t.Assigner.Name
-		row.Due = time.Time{}
-	case t.IsFinished():
-		row.Due = time.Time{}
-	case !t.NeedsAction:
-		row.Kind = ReportOnTask
-		row.Source = t.Assigner.Name
-	case t.IsAssignee && t.State == task.Open:
-		row.Kind = AcceptTask
-		row.Source = t.Assigner.Name
-	case t.IsApprover && t.State == task.Submitted:
-		row.Kind = ConfirmTask
-		row.Due = time.Time{} // the deadline was the assignee's
+	row.Source = t.Assigner.Name
+	if row.Kind == ConfirmTask || row.Kind == DecideOnTask {
+		row.Source = t.Assignee.Name
+	}
+	row.IsNew = t.HasUnseenChange
+	row.Route = route.Task{ID: t.ID}
+	return row
+}
+
+// isCovered reports whether another row already tells of the change that an update is about.
+func (s Sources) isCovered(e agenda.ReadingListEntry) bool {
+	if e.Kind == agenda.UpdateKindSchedule {
+		return slices.ContainsFunc(s.Owed, func(o obligation.Obligation) bool { return o.Kind == obligation.Reply && o.Meeting == e.MeetingID })
 	}
 
-	return row
+	return e.Kind != agenda.UpdateKindItem && slices.ContainsFunc(s.Updates, func(other agenda.ReadingListEntry) bool {
+		return other.Kind == agenda.UpdateKindItem && other.MeetingID == e.MeetingID && other.Item == e.Item
+	})
 }
 
 func (s Sources) updateRows() (out []Row) {
@@ -382,25 +387,10 @@ func (s Sources) updateRows() (out []Row) {
 			row.Kind = ReadVersion
 		}
 
-		if row.Title != "" && e.Document.File.Allows(meeting.FormEntry) { // an item has no title outside its audience
+		if row.Title != "" && !s.isCovered(e) && e.Document.File.Allows(meeting.FormEntry) { // an item has no title outside its audience
 			out = append(out, row)
 		}
 	}
 
 	return out
-}
-
-// endOfDay returns the last second of a local day in the form 2006-01-02, or zero for "".
-func endOfDay(day string) time.Time {
-	t, _ := time.ParseInLocation(time.DateTime, day+" 23:59:59", time.Local)
-	return t
-}
-
-func hasUnreadResult(t *tasks.TaskRow) bool {
-	return t.IsAssignee && t.HasUnseenChange && t.HasEnteredResult()
-}
-
-// wasJustReturned reports whether the latest step sent the user's result back.
-func wasJustReturned(t *tasks.TaskRow) bool {
-	return t.IsAssignee && len(t.Steps) > 0 && t.Steps[len(t.Steps)-1].Kind == task.Returned{}.Kind()
 }

@@ -5,6 +5,7 @@ import (
 
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/protocol"
 )
 
@@ -45,7 +46,7 @@ func (c MeetingContext) invitation() InvitationStatus {
 	out.MustAttendInPerson = out.CanAnswer && !c.State.MayBeRepresented(c.Me, c.View.Roster)
 	out.IsEntered = out.Answer.Reply != "" && out.Answer.By != c.Me
 	out.IsUnsent = HasDelayed(c, func(r meeting.GiveRSVP) bool { return c.IsMe(r.Person) })
-	out.Reminded = out.NeedsAnswer() && c.State.RemindedAt.After(c.State.Rescheduled.At)
+	out.Reminded = out.NeedsAnswer() && !c.RemindedAt(obligation.Reply).IsZero()
 	return out
 }
 
@@ -63,10 +64,7 @@ func invitationFromSummary(m protocol.MeetingSummary) InvitationStatus {
 // NeedsAnswer reports whether the user can answer and has not done so for the present start.
 func (i InvitationStatus) NeedsAnswer() bool { return i.CanAnswer && !i.Answer.IsCurrent() }
 
-// RemindedAt returns the time of the last reminder to reply. It is zero if there is none, or if it has not reached the server.
-func (c MeetingContext) RemindedAt() time.Time {
-	if HasUnsent[meeting.RemindInvited](c, nil) || HasUnsent[meeting.RemindConsulted](c, nil) {
-		return time.Time{}
-	}
-	return c.State.RemindedAt
+// RemindedAt returns the time of the user's unopened reminder of an obligation about the whole meeting or poll, or zero.
+func (c MeetingContext) RemindedAt(kind obligation.Kind) time.Time {
+	return c.View.List.Reminded[obligation.Obligation{Kind: kind, Subject: obligation.Subject{Meeting: c.ID}}.ID()]
 }

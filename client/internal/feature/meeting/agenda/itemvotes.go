@@ -58,18 +58,6 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 	return out
 }
 
-// pendingOpinions lists the written opinions that the user has yet to give in the meeting.
-func (c MeetingContext) pendingOpinions() (out []ItemVote) {
-	for _, item := range c.State.Agenda {
-		for _, v := range c.itemVotes(item) {
-			if v.NeedsOpinion {
-				out = append(out, v)
-			}
-		}
-	}
-	return out
-}
-
 // VoteRef identifies a vote within a meeting and agenda item.
 type VoteRef = session.VoteRef
 

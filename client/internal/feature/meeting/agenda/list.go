@@ -43,9 +43,8 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	for id := range v.Meetings {
 		if c := NewMeetingContext(v, id, deviceTime); c.State.Exists() {
 			in.Loaded[id] = loadedMeeting{
-				PendingOpinions: c.pendingOpinions(),
-				Invitation:      c.invitation(),
-				Unseen:          v.NotesLoaded[id] && c.isUpcoming() && c.lastViewedAt().IsZero(),
+				Invitation: c.invitation(),
+				Unseen:     v.NotesLoaded[id] && c.isUpcoming() && c.lastViewedAt().IsZero(),
 			}
 		}
 	}
@@ -71,9 +70,8 @@ type listInput struct {
 
 // loadedMeeting is what a subscribed meeting adds to its row. Its invitation includes a response that the user just gave.
 type loadedMeeting struct {
-	PendingOpinions []ItemVote
-	Invitation      InvitationStatus
-	Unseen          bool
+	Invitation InvitationStatus
+	Unseen     bool
 }
 
 var groupedMeetings = memo.New("meeting list", func(in listInput) (out MeetingsView) {
@@ -115,7 +113,6 @@ func (in listInput) rows() []MeetingRow {
 		row.Invitation = invitationFromSummary(m)
 		row.TakenOver = in.recentTakeover(m)
 		if loaded, ok := in.Loaded[m.ID]; ok {
-			row.PendingOpinions = loaded.PendingOpinions
 			row.Invitation = loaded.Invitation
 			row.Unseen = loaded.Unseen
 		}

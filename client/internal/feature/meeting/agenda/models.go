@@ -49,9 +49,6 @@ type MeetingRow struct {
 	IsUnitDraft   bool // see meeting.State
 	WasMoved      bool // its time or place has changed since publication
 	FormOfAddress meeting.FormOfAddress
-	// PendingOpinions lists the written opinions that the user has yet to give. It is known only for subscribed
-	// meetings.
-	PendingOpinions []ItemVote
 	// CancellationReason is why the meeting was called off, or "". A cancelled meeting is listed as upcoming until its
 	// planned day is over, so that the invitees notice.
 	CancellationReason string

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/replica"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/secretariat"
@@ -135,8 +136,10 @@ type View struct {
 	IsRestricted             bool
 	// Deadline is, before the sending, the deadline that an approval would set now.
 	Deadline, Reminded time.Time
-	Rule               poll.Rule
-	Questions          []Question
+	// CanRemind is true for a secretary, and for the leader who approved it.
+	CanRemind bool
+	Rule      poll.Rule
+	Questions []Question
 	// Documents were sent with the request. AnswerDocuments are the members' files, published at the end.
 	Documents, AnswerDocuments []agenda.DocumentRow
 	Members                    []Member // by precedence
@@ -195,7 +198,8 @@ func BuildView(c agenda.MeetingContext) View {
 	out.ApproverName = c.PersonName(approver)
 	out.SenderName = c.PersonName(s.Consultation.Sent.By)
 	out.Deadline = s.Ends
-	out.Reminded = c.RemindedAt()
+	out.Reminded = c.RemindedAt(obligation.PollAnswer)
+	out.CanRemind = c.State.People[c.Me].HasRole(meeting.Secretary) || c.Me == cmp.Or(c.State.Consultation.OnPaper.By, c.State.Consultation.Sent.By)
 	out.IsRestricted = s.IsRestrictedConsultation()
 	out.MeetingTitle, out.ItemNumber = nameSubject(c.View, out.Subject)
 

@@ -20,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/roster"
 	desks "phonghop/shared/domain/secretariat"
 )
@@ -34,25 +35,11 @@ func (d *Section) submissionsOf(item meeting.ItemID) desk.ItemSubmissionsRow {
 	return d.meeting.View.Submissions[at]
 }
 
-// remindButton returns a button that sends a reminder to the person who was asked to prepare documents. It also shows
-// when the last reminder was sent.
+// remindButton returns a button that sends a reminder to the person who was asked to prepare documents.
 func (d *Section) remindButton(r desk.ItemSubmissionsRow) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.ButtonTinted, func() {
-		err := d.meeting.Submit(meeting.RemindSubmitter{Item: r.Item})
-		if err == nil {
-			d.meeting.ShowReminded(i18n.T("approving.remind_done", r.SubmitterName), func() time.Time {
-				return d.submissionsOf(r.Item).RemindedAt
-			})
-		}
-		d.meeting.ShowCommandResult(err)
-	}).WithIcon(icons.Bell)}
-	if !r.RemindedAt.IsZero() {
-		at := r.RemindedAt.Local()
-		reminded := i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at))
-		objects = append(objects, widget.NewText(reminded, widget.StyleSecondary))
-	}
-
-	return widget.NewWrappingRow(theme.Gap, objects...)
+	return widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("approving.remind"), widget.ButtonTinted, func() {
+		d.env.Shell.Remind(obligation.Documents, obligation.Subject{Meeting: d.meeting.ID, Item: r.Item})
+	}).WithIcon(icons.Bell))
 }
 
 // buildDocumentPreparerLines shows who prepares an item's documents. If nobody was asked and a document is missing,

@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/domain/meeting"
 )
 
 // UndoStep is a change to a meeting that can be undone and redone. Undo and Redo return the error of their command.
@@ -71,13 +70,6 @@ func (m *Session) ShowSent(message string, tookEffect func() bool) {
 	m.History.unsentNotice = i18n.T("state.sending")
 	m.History.tookEffect = tookEffect
 	m.Reload()
-}
-
-// ShowReminded is ShowSent for a reminder. remindedAt returns the time of the last one in View. One within
-// meeting.MinReminderInterval counts too, because the server does not repeat it.
-func (m *Session) ShowReminded(message string, remindedAt func() time.Time) {
-	since := m.View.Now.Add(-meeting.MinReminderInterval)
-	m.ShowSent(message, func() bool { return remindedAt().After(since) })
 }
 
 func (m *Session) updateUnsentNotice() {

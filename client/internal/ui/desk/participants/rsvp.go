@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -22,8 +21,8 @@ import (
 	"phonghop/client/internal/ui/kit/table"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -59,6 +58,9 @@ func (pp *Pages) ReplyCells(v desk.InvitationResponsesView) map[meeting.PersonID
 			cell = table.ChipCell(i18n.T("rsvp.no_account"), widget.ChipWaiting)
 		}
 
+		if row.Answer.IsByLink {
+			cell.Text = i18n.JoinWithDots(cell.Text, i18n.T("rsvp.by_link_short"))
+		}
 		cell.OnPress = func() { pp.openReplyOfPerson(row.ID) }
 		cells[row.ID] = cell
 	}
@@ -70,10 +72,6 @@ func (pp *Pages) ReplyCells(v desk.InvitationResponsesView) map[meeting.PersonID
 func (pp *Pages) BuildReplySummary(v desk.InvitationResponsesView) []fyne.CanvasObject {
 	m := pp.meeting
 	counts := i18n.T("rsvp.counts", v.AttendingCount, v.AbsentCount, v.StandInCount, v.UnansweredCount)
-	if at := v.RemindedAt.Local(); !at.IsZero() && v.UnansweredCount > 0 {
-		counts = i18n.Join("\n", counts, i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)))
-	}
-
 	out := []fyne.CanvasObject{
 		widget.Column(4, widget.NewText(i18n.T("rsvp.list"), widget.StyleStrong), widget.NewText(counts, widget.StyleSecondary)),
 	}
@@ -82,11 +80,7 @@ func (pp *Pages) BuildReplySummary(v desk.InvitationResponsesView) []fyne.Canvas
 	}
 
 	return append(out, widget.NewWrappingRow(6, widget.NewButton(i18n.N("rsvp.remind", v.UnansweredCount), widget.ButtonTinted, func() {
-		err := m.Submit(meeting.RemindInvited{})
-		if err == nil {
-			m.ShowReminded(i18n.T("rsvp.remind_done"), func() time.Time { return m.View.InvitationResponses.RemindedAt })
-		}
-		m.ShowCommandResult(err)
+		m.Env.Shell.Remind(obligation.Reply, obligation.Subject{Meeting: m.ID})
 	}).WithIcon(icons.Bell), widget.NewButton(i18n.T("rsvp.copy_names"), widget.ButtonPlain, func() {
 		fyne.CurrentApp().Clipboard().SetContent(peopleWithoutReplyText(v))
 		m.ShowUndoNotice(i18n.T("desk.copied"))
@@ -103,6 +97,9 @@ func replyDetailsText(row desk.InviteeResponseRow) string {
 	}
 	if a.Reason != "" {
 		said = i18n.Join("\n", said, i18n.T("rsvp.because", a.Reason))
+	}
+	if a.IsByLink {
+		said = i18n.Join("\n", said, i18n.T("rsvp.by_link"))
 	}
 	if row.RecordedByName != "" {
 		said = i18n.Join("\n", said, i18n.T("rsvp.noted_by", row.RecordedByName))

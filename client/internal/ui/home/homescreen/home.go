@@ -20,22 +20,28 @@ import (
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
+	"phonghop/shared/protocol"
 )
 
 // How many rows each list of the home screen shows.
 const maxInboxRows, maxStartedRows, maxScheduleRows = 4, 2, 4
 
-// Page is the home screen: the next meeting, the inbox, the documents being read and the coming meetings.
+// maxInboxRowsAtDesk keeps the table of what others owe in view.
+const maxInboxRowsAtDesk = 3
+
+// Page is the home screen: the next meeting, the inbox, what others owe, the documents being read and the coming meetings.
 type Page struct {
 	pane.LiveView
 	searchable
-	data   homeModel
-	scroll *widget.Scroll
+	data    homeModel
+	scroll  *widget.Scroll
+	waiting *waitingSection
 }
 
 // NewPage returns the home screen.
 func NewPage(env shell.Env) *Page {
-	return &Page{searchable: searchable{env}, scroll: pane.NewScroll()}
+	scroll := pane.NewScroll()
+	return &Page{searchable: searchable{env}, scroll: scroll, waiting: newWaitingSection(env, scroll)}
 }
 
 type homeModel struct {
@@ -44,6 +50,7 @@ type homeModel struct {
 	Meetings agenda.MeetingsView
 	Next     nextMeeting
 	Inbox    []inbox.Row
+	Waiting  []protocol.WaitingRow
 	Started  []agenda.ReadingListEntry
 	// HasWaitingBar means that something waits for the chair in the sitting, so an empty inbox must not deny it.
 	HasWaitingBar bool
@@ -57,6 +64,7 @@ func (v *Page) Model() any {
 		Office:        v.Shell.RoomName(),
 		Meetings:      meetings,
 		Inbox:         Inbox(v.Env, meetings),
+		Waiting:       v.Owed.Waiting(),
 		Next:          loadNextMeeting(v.Env, meetings.Next(), reading.PriorityDocuments),
 		HasWaitingBar: v.Shell.HasFooter(),
 	}
@@ -86,21 +94,7 @@ func (v *Page) TypedRune(r rune) {
 
 // Draw implements pane.View.
 func (v *Page) Draw() fyne.CanvasObject {
-	column := widget.Column(theme.Gap)
-	if v.data.Next.ID != "" {
-		column.Add(v.buildNextMeeting())
-	} else {
-		empty := emptyState(v.data.Meetings, deskButton(v.Env, v.data.Meetings))
-		column.Add(widget.NewPanel(empty))
-	}
-
-	lists := widget.Column(theme.Gap, append(v.buildInbox(), v.buildStarted()...)...)
-	if schedule := v.buildSchedule(); len(schedule) > 0 {
-		lists = pane.WithSideColumn(lists, widget.Column(theme.Gap, schedule...), 480, 330)
-	}
-	if v.data.Meetings.Loaded || len(v.data.Inbox) > 0 {
-		column.Add(lists)
-	}
+	column := v.buildBody()
 
 	padding := float32(28)
 	if v.Shell.IsCompact() {
@@ -111,6 +105,41 @@ func (v *Page) Draw() fyne.CanvasObject {
 	header := widget.MaxWidth(1280, widget.WithPadding(padding, padding/2-2, v.buildHeader()))
 	return widget.NewTopMiddleBottomLayout(header, v.Shell.WithStatus(v.scroll, v.data.Meetings.Status), nil)
 }
+
+// buildBody gives what others owe the middle of a desk's screen. On other screens, it comes last.
+func (v *Page) buildBody() fyne.CanvasObject {
+	var next fyne.CanvasObject
+	if v.data.Next.ID != "" {
+		next = v.buildNextMeeting()
+	} else {
+		next = widget.NewPanel(emptyState(v.data.Meetings, deskButton(v.Env, v.data.Meetings)))
+	}
+
+	column := widget.Column(theme.Gap, next)
+	own := v.buildInbox()
+	waiting := v.waiting.build(v.data.Waiting, v.data.Meetings.Today)
+	if v.isDesk() {
+		column = widget.Column(theme.Gap, pane.WithSideColumn(next, widget.Column(theme.Gap, own...), 400, 560))
+		column.Add(widget.Column(8, waiting...))
+		own = nil
+		waiting = nil
+	}
+
+	lists := widget.Column(theme.Gap, append(own, v.buildStarted()...)...)
+	if schedule := v.buildSchedule(); len(schedule) > 0 {
+		lists = pane.WithSideColumn(lists, widget.Column(theme.Gap, schedule...), 480, 330)
+	}
+	if v.data.Meetings.Loaded || len(v.data.Inbox) > 0 {
+		column.Add(lists)
+	}
+	if len(waiting) > 0 {
+		column.Add(widget.Column(8, waiting...))
+	}
+	return column
+}
+
+// isDesk reports whether the screen is that of a user at a desk who waits for others.
+func (v *Page) isDesk() bool { return v.Shell.ShowsTables() && len(v.data.Waiting) > 0 }
 
 func (v *Page) buildHeader() fyne.CanvasObject {
 	var search fyne.CanvasObject = widget.NewIconButton(icons.Search, i18n.T("common.search"), v.StartSearch).WithoutLabel()
@@ -161,12 +190,18 @@ func section(heading string, rows ...fyne.CanvasObject) []fyne.CanvasObject {
 
 func (v *Page) buildInbox() []fyne.CanvasObject {
 	all := v.data.Inbox
-	if len(all) == 0 && v.data.HasWaitingBar {
+	isOtherLate := slices.ContainsFunc(v.data.Waiting, func(r protocol.WaitingRow) bool { return r.IsLate })
+	if len(all) == 0 && (v.data.HasWaitingBar || isOtherLate) {
 		return nil
 	}
 
-	rows := inboxCards(v.Env, all[:min(len(all), maxInboxRows)], v.data.Meetings.Today)
-	if len(all) > maxInboxRows {
+	shown := min(len(all), maxInboxRows)
+	if v.isDesk() && len(all) > maxInboxRowsAtDesk {
+		shown = maxInboxRowsAtDesk - 1
+	}
+
+	rows := inboxCards(v.Env, all[:shown], v.data.Meetings.Today)
+	if len(all) > shown {
 		data := widget.CardData{Title: i18n.T("inbox.all", len(all)), ShowChevron: true}
 		rows = append(rows, widget.NewCard(data, func() { openInbox(v.Env) }))
 	}

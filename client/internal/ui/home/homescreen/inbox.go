@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/home/inbox"
 	"phonghop/client/internal/feature/meeting/agenda"
@@ -22,6 +23,7 @@ import (
 )
 
 func openInboxRow(env shell.Env, r inbox.Row) {
+	env.Owed.MarkSeen(r.Subject)
 	switch {
 	case r.More > 0 && env.Shell.OpenPlace(shell.PlaceDocuments):
 	case r.Route != nil:
@@ -29,10 +31,10 @@ func openInboxRow(env shell.Env, r inbox.Row) {
 	case r.Kind == inbox.AnswerInvitation, r.Kind == inbox.AnswerAgain:
 		openInvitation(env, r)
 	case r.Kind == inbox.GiveOpinion:
-		env.Shell.Go(route.DocumentInAgenda{Meeting: r.Meeting, Item: r.Item})
-		env.Shell.OpenVote(agenda.VoteRef{Meeting: r.Meeting, Item: r.Item, Vote: r.Vote})
+		env.Shell.Go(route.DocumentInAgenda{Meeting: r.Subject.Meeting, Item: r.Subject.Item})
+		env.Shell.OpenVote(agenda.VoteRef{Meeting: r.Subject.Meeting, Item: r.Subject.Item, Vote: r.Subject.Vote})
 	case r.Kind == inbox.SubmitDocuments:
-		openSubmission(env, r.Meeting, string(r.Item))
+		openSubmission(env, r.Subject.Meeting, string(r.Subject.Item))
 	case r.Kind == inbox.RecoverText:
 		showRefusedText(env, r)
 	case r.Kind == inbox.ReadRestoreReport:
@@ -86,24 +88,27 @@ func showRefusedText(env shell.Env, r inbox.Row) {
 }
 
 func openInvitation(env shell.Env, r inbox.Row) {
-	if env.Agenda.Meeting(r.Meeting).Exists {
-		env.Shell.Go(route.InvitationReply{Meeting: r.Meeting})
+	if env.Agenda.Meeting(r.Subject.Meeting).Exists {
+		env.Shell.Go(route.InvitationReply{Meeting: r.Subject.Meeting})
 	} else { // in another room, or too far ahead to be loaded; its page asks for the answer
-		openMeeting(env, findMeeting(env, r.Meeting))
+		openMeeting(env, findMeeting(env, r.Subject.Meeting))
 	}
 }
 
 // Inbox returns what waits for the user.
 func Inbox(env shell.Env, meetings agenda.MeetingsView) []inbox.Row {
+	view := env.Device.SessionView()
 	return inbox.Build(inbox.Sources{
-		Meetings:    meetings,
-		Updates:     env.Agenda.Updates(),
-		Polls:       env.Consultations.Register().Rows,
-		Submissions: requestedSubmissions(env),
-		Tasks:       env.Tasks.Board(),
-		Official:    env.Official.Inbox(),
-		Unread:      env.Official.Unread(),
-		Refused:     env.Drafts.RefusedTexts(),
+		Meetings: meetings,
+		Updates:  env.Agenda.Updates(),
+		Owed:     env.Owed.InMeetings(),
+		Reminded: env.Owed.Reminded(),
+		DaysOff:  view.Roster.DaysOff,
+		Now:      view.Now(env.Device.Now()),
+		Tasks:    env.Tasks.Board(),
+		Official: env.Official.Inbox(),
+		Unread:   env.Official.Unread(),
+		Refused:  env.Drafts.RefusedTexts(),
 	})
 }
 
@@ -118,6 +123,9 @@ func inboxCards(env shell.Env, rows []inbox.Row, today time.Time) (out []fyne.Ca
 
 	for _, r := range rows {
 		data := widget.CardData{ClampsTitle: true, Chips: inboxChips(r, today), ChipsBelow: env.Shell.IsCompact()}
+		if r.IsReminded {
+			data.Chips = append([]*widget.Chip{widget.NewChip(i18n.T("inbox.reminded"), widget.ChipWaiting).WithIcon(icons.Bell)}, data.Chips...)
+		}
 		if r.Official.Meeting != "" {
 			r.Title = display.OfficialName(r.Official.Row)
 			data.Subtitle = r.Source // only the meeting distinguishes two minutes
@@ -144,11 +152,30 @@ func inboxCards(env shell.Env, rows []inbox.Row, today time.Time) (out []fyne.Ca
 	return out
 }
 
+func lateText(due, today time.Time) string {
+	return i18n.N("inbox.late", max(int(today.Sub(due).Hours()/24), 0)+1)
+}
+
+// NotifyReminders shows a toast and a system notification for new reminders, unless it is night or a ballot is on the screen.
+func NotifyReminders(env shell.Env) {
+	if !env.Shell.CanShowPrompts() || env.Tasks.IsQuietTime() {
+		return
+	}
+
+	if n := env.Owed.TakeReminders(); n > 0 {
+		caption := i18n.N("inbox.reminders", n)
+		env.Shell.ShowToast(caption)
+		if env.Shell.Options.ShowSystemNotification != nil {
+			env.Shell.Options.ShowSystemNotification(i18n.T("app.title"), caption)
+		}
+	}
+}
+
 // inboxChips returns at most one chip.
 func inboxChips(r inbox.Row, today time.Time) []*widget.Chip {
 	switch due := r.Due.Local(); {
 	case r.IsLate:
-		return []*widget.Chip{widget.NewChip(i18n.N("inbox.late", max(int(today.Sub(due).Hours()/24), 0)+1), widget.ChipNegative)}
+		return []*widget.Chip{widget.NewChip(lateText(due, today), widget.ChipNegative)}
 	case !due.IsZero() && datefmt.Date(due) == datefmt.Date(today):
 		return []*widget.Chip{widget.NewChip(i18n.T("task.today"), widget.ChipWaiting)}
 	case !due.IsZero():

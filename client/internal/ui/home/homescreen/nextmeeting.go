@@ -125,6 +125,9 @@ func (v *Page) buildNextMeeting() fyne.CanvasObject {
 		actions = widget.Column(8, button)
 	}
 
+	if v.isDesk() {
+		style = widget.StyleCardTitle
+	}
 	if !v.data.IsWide {
 		coverSize = fyne.NewSize(68, 96)
 	}
@@ -142,7 +145,7 @@ func (v *Page) buildNextMeeting() fyne.CanvasObject {
 	}
 
 	content := widget.Column(16, texts, actions)
-	if len(m.Covers) == 0 || (isCompact && isRunning) {
+	if len(m.Covers) == 0 || v.isDesk() || (isCompact && isRunning) {
 		return widget.NewPanel(content)
 	}
 

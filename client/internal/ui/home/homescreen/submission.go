@@ -118,10 +118,6 @@ func submissionPanel(env shell.Env, request desk.SubmissionDueRow) fyne.CanvasOb
 		))
 	}
 
-	if request.Awaited && !request.Reminded.IsZero() {
-		objects = append(objects, widget.NewText(i18n.T("submission.reminded"), widget.StyleBody))
-	}
-
 	for n, p := range request.Submissions {
 		if p.State == string(secretariat.Returned) && n < len(request.Submissions)-1 {
 			continue // a later submission has replaced the returned one

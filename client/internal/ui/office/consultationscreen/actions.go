@@ -16,6 +16,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
@@ -40,12 +41,8 @@ func (v *page) menu() (out []widget.MenuItem) {
 	}
 
 	runs := (c.IsSecretary || c.IsLeader) && c.Stage == meeting.StageOpen
-	add(runs && !c.CanClose, "consultation.remind", icons.Bell, func() {
-		if err := v.Device.Submit(v.id, meeting.RemindConsulted{}); err != nil {
-			v.Shell.ShowCommandResult(err)
-			return
-		}
-		v.Shell.ShowSent(c.Status, "consultation.reminder_sent")
+	add(runs && c.CanRemind && !c.CanClose, "consultation.remind", icons.Bell, func() {
+		v.Shell.Remind(obligation.PollAnswer, obligation.Subject{Meeting: v.id})
 	})
 
 	add(c.CanClose, "consultation.close", icons.Check, func() {

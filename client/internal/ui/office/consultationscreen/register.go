@@ -68,8 +68,6 @@ func Card(env shell.Env, r consultations.Row) fyne.CanvasObject {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.answered"), widget.ChipPositive).WithIcon(icons.Check))
 	case r.Answer == protocol.AnswerLate:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.late"), widget.ChipNegative))
-	case r.NeedsAction && stage == meeting.StageOpen && !r.Reminded.IsZero():
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.reminded_you"), widget.ChipWaiting).WithIcon(icons.Bell))
 	case r.NeedsAction && stage == meeting.StageOpen:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.needs_answer"), widget.ChipWaiting))
 	}

@@ -1,0 +1,344 @@
+package homescreen
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/assets/icons"
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/home/inbox"
+	"phonghop/client/internal/feature/home/owed"
+	"phonghop/client/internal/route"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/input"
+	"phonghop/client/internal/ui/kit/table"
+	"phonghop/client/internal/ui/kit/theme"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
+	"phonghop/shared/protocol"
+)
+
+// waitingSection shows what others owe the user ("Đang chờ người khác"). It keeps its selection while the page is drawn again.
+type waitingSection struct {
+	shell.Env
+	table *table.Table
+	// rowsByID has the server's rows for each row of the table. Only that of a group of tasks has several.
+	rowsByID map[string][]protocol.WaitingRow
+	all      []protocol.WaitingRow
+}
+
+func waitingColumns() []table.Column {
+	return []table.Column{
+		{Title: i18n.T("waiting.who"), Width: 150, Stretch: 1, Wraps: true},
+		{Title: i18n.T("waiting.unit"), Width: 110, Stretch: 1, WideOnly: true},
+		{Title: i18n.T("waiting.what"), Width: 200, Stretch: 5},
+		{Title: i18n.T("waiting.due"), Width: 136},
+		{Title: i18n.T("waiting.contact"), Width: 150, Stretch: 1},
+		{Title: i18n.T("waiting.phone"), Width: 116},
+	}
+}
+
+func newWaitingSection(env shell.Env, scroll *widget.Scroll) *waitingSection {
+	w := &waitingSection{Env: env, table: table.New(waitingColumns()...)}
+	w.table.IsSortable = true
+	w.table.OnSelectionChanged = w.Shell.Redraw
+	w.table.OnDoubleClick = func(id string) { w.open(w.rowsByID[id], false) }
+	w.table.SetParentScroll(scroll)
+	return w
+}
+
+func rowID(r protocol.WaitingRow) string {
+	if r.Group != "" {
+		return string(r.Obligation.Kind) + "/" + r.Group
+	}
+	return string(r.Obligation.ID()) + "/" + string(r.Person)
+}
+
+// build returns the heading with the actions, and the table. It returns nil if there are no rows.
+func (w *waitingSection) build(all []protocol.WaitingRow, today time.Time) []fyne.CanvasObject {
+	w.all = all
+	w.rowsByID = map[string][]protocol.WaitingRow{}
+	var ids []string
+	for _, r := range all {
+		id := rowID(r)
+		if w.rowsByID[id] == nil {
+			ids = append(ids, id)
+		}
+		w.rowsByID[id] = append(w.rowsByID[id], r)
+	}
+
+	rows := make([]table.Row, len(ids))
+	for i, id := range ids {
+		rows[i] = table.Row{ID: id, Cells: waitingCells(w.rowsByID[id], today)}
+	}
+
+	w.table.SetColumns(waitingColumns()...)
+	w.table.SetRows(rows)
+	if len(rows) == 0 {
+		return nil
+	}
+
+	heading := widget.NewText(i18n.T("waiting.title", len(rows)), widget.StyleCardTitle)
+	actions := w.buildActions()
+	if !w.Shell.ShowsTables() {
+		return []fyne.CanvasObject{widget.Column(6, widget.Column(0), heading), widget.NewWrappingRow(8, actions...), w.table}
+	}
+	return []fyne.CanvasObject{widget.Row(8, 0, append([]fyne.CanvasObject{heading}, actions...)...), w.table}
+}
+
+// verbKeys names the obligations that have no kind of row in the inbox, or whose row there is too long for a table.
+var verbKeys = map[obligation.Kind]string{
+	obligation.Comment:    "inbox.comment_on_official",
+	obligation.Approval:   "inbox.approve_official",
+	obligation.Correction: "inbox.submit_official",
+	obligation.Signature:  "inbox.sign_official",
+	obligation.TaskResult: "task.title",
+}
+
+// waitingCells describes the first of the rows, and counts the others.
+func waitingCells(rows []protocol.WaitingRow, today time.Time) []table.Cell {
+	r := rows[0]
+	o := r.Obligation
+	name := r.Name
+	if others := len(owed.Outcome{Rows: rows}.People()) - 1; others > 0 {
+		name = i18n.T("waiting.and_others", r.Name, others)
+	}
+
+	what := i18n.Join(": ", i18n.T(cmp.Or(verbKeys[o.Kind], inbox.KindOf(o).VerbKey)), o.Title)
+	switch {
+	case r.Group != "":
+		what = i18n.JoinWithDots(i18n.T("waiting.progress", r.Progress.Done, r.Progress.Total), what)
+	case o.Official.Type != "":
+		what = i18n.JoinWithDots(what, o.MeetingTitle)
+	}
+
+	phone := r.Phone
+	if r.GetsNoSMS {
+		phone = i18n.Join("\n", phone, i18n.T("waiting.no_sms"))
+	}
+
+	grey := theme.SecondaryTextColor
+	return []table.Cell{{Text: name}, {Text: r.Unit, Color: grey}, {Text: what}, dueCell(r, today), contactCell(r.Contact, today), {Text: phone}}
+}
+
+func dueCell(r protocol.WaitingRow, today time.Time) table.Cell {
+	due := r.Obligation.Due.Local()
+	cell := table.ChipCell(datefmt.DayAndMonth(due), widget.ChipNeutral)
+	switch {
+	case r.IsLate:
+		cell = table.ChipCell(lateText(due, today), widget.ChipNegative)
+	case datefmt.Date(due) == datefmt.Date(today):
+		cell.Text = i18n.T("task.today")
+	case datefmt.Date(due) == datefmt.Date(today.AddDate(0, 0, 1)):
+		cell.Text = i18n.T("waiting.tomorrow")
+	}
+
+	cell.SortKey = table.TimeKey(due)
+	return cell
+}
+
+var contactKeys = map[protocol.ContactState]string{
+	protocol.NotNotified:  "waiting.not_notified",
+	protocol.NotReachable: "waiting.not_reachable",
+	protocol.NoticeFailed: "waiting.failed",
+	protocol.NoticeQueued: "waiting.queued",
+	protocol.NoticeSeen:   "waiting.seen",
+	protocol.Called:       "waiting.called",
+}
+
+// contactCell describes the latest notice. If that is only in the app, an earlier call or sighting says more.
+func contactCell(c protocol.Contact, today time.Time) table.Cell {
+	state, at, channel := c.State()
+	if state == protocol.NotReachable && !(c.SeenAt.IsZero() && c.CalledAt.IsZero()) {
+		state, at, channel = protocol.Contact{SeenAt: c.SeenAt, CalledAt: c.CalledAt}.State()
+	}
+
+	cell := table.Cell{Text: contactText(state, channel), Color: theme.SecondaryTextColor}
+	switch at = at.Local(); {
+	case state == protocol.NoticeFailed:
+		cell.Color = theme.NegativeColor
+	case !state.IsReached():
+	case datefmt.Date(at) == datefmt.Date(today):
+		cell.Text += " " + datefmt.Time(at)
+	default:
+		cell.Text += " " + datefmt.DayAndMonth(at)
+	}
+	return cell
+}
+
+var handedOverKeys = map[protocol.Channel]string{
+	protocol.ByEmail:   "waiting.sent_email",
+	protocol.BySMS:     "waiting.sent_sms",
+	protocol.ByWebhook: "waiting.sent_webhook",
+}
+
+func contactText(state protocol.ContactState, channel protocol.Channel) string {
+	return i18n.T(cmp.Or(contactKeys[state], handedOverKeys[channel]))
+}
+
+func (w *waitingSection) selection() (out []protocol.WaitingRow) {
+	for _, id := range w.table.Selection() {
+		out = append(out, w.rowsByID[id]...)
+	}
+	return out
+}
+
+// buildActions returns the buttons for the selected rows. Without a selection, one button reminds all who are late, or else all.
+func (w *waitingSection) buildActions() []fyne.CanvasObject {
+	remind := func(label string, rows []protocol.WaitingRow) fyne.CanvasObject {
+		return widget.NewButton(label, widget.ButtonTinted, func() { w.remind(rows) }).WithIcon(icons.Bell)
+	}
+
+	selected := w.selection()
+	if len(selected) == 0 {
+		late := slices.DeleteFunc(slices.Clone(w.all), func(r protocol.WaitingRow) bool { return !r.IsLate })
+		if len(late) > 0 {
+			return []fyne.CanvasObject{remind(i18n.N("waiting.remind_late", len(owed.Outcome{Rows: late}.People())), late)}
+		}
+		return []fyne.CanvasObject{remind(i18n.N("waiting.remind_all", len(owed.Outcome{Rows: w.all}.People())), w.all)}
+	}
+
+	called := widget.NewButton(i18n.T("waiting.called"), widget.ButtonPlain, func() { w.Owed.RecordCalls(selected, w.showResult()) })
+	out := []fyne.CanvasObject{remind(i18n.T("waiting.remind"), selected), called}
+
+	isOther := func(r protocol.WaitingRow) bool { return r.Obligation.Kind != obligation.Reply }
+	switch {
+	case !slices.ContainsFunc(selected, isOther):
+		var record *widget.Button
+		record = widget.NewButton(i18n.T("waiting.record"), widget.ButtonPlain, func() { w.askForReply(record, selected) })
+		out = append(out, record)
+	case len(w.table.Selection()) == 1:
+		out = append(out, widget.NewButton(i18n.T("waiting.record"), widget.ButtonPlain, func() { w.open(selected, true) }))
+	}
+	return out
+}
+
+func (w *waitingSection) showResult() func(error) {
+	return w.Shell.Host.Lifecycle.MainThreadCallback(w.Shell.ShowCommandResult)
+}
+
+func (w *waitingSection) remind(rows []protocol.WaitingRow) {
+	isChosen := map[protocol.Debtor]bool{}
+	for _, r := range rows {
+		isChosen[r.Debtor()] = true
+	}
+	w.Owed.Remind(func(r protocol.WaitingRow) bool { return isChosen[r.Debtor()] }, w.showResult())
+}
+
+// askForReply records one reply to an invitation for all the rows. The meeting's page has the form with a reason and a stand-in.
+func (w *waitingSection) askForReply(anchor fyne.CanvasObject, rows []protocol.WaitingRow) {
+	replies := []meeting.RSVPReply{meeting.Coming, meeting.Absent}
+	menu := input.Menu{Options: []input.MenuOption{{Label: i18n.T("rsvp.coming")}, {Label: i18n.T("rsvp.absent")}}}
+	menu.OnPicked = func(i int) {
+		for _, r := range rows {
+			give := meeting.GiveRSVP{Person: r.Person, Reply: replies[i], ExpectedStart: r.Obligation.Due}
+			w.Shell.Host.Send(session.Command(r.Obligation.Meeting, give), func(err error) {
+				if err != nil {
+					w.Shell.ShowCommandResult(err)
+				}
+				w.Owed.Reload()
+			})
+		}
+	}
+	menu.ShowBelow(anchor)
+}
+
+// open goes to the place where the answer to a row of the table is recorded.
+func (w *waitingSection) open(rows []protocol.WaitingRow, entersResult bool) {
+	o := rows[0].Obligation
+	switch o.Kind {
+	case obligation.TaskResult, obligation.TaskReview, obligation.TaskDecision:
+		if _, isInvolved := w.Device.SessionView().Tasks.Task(o.Task); isInvolved && len(rows) > 1 {
+			w.Shell.Go(route.TaskGroup{Task: o.Task})
+		} else {
+			w.Shell.Go(route.Task{ID: o.Task, EntersResult: entersResult && o.Kind == obligation.TaskResult})
+		}
+	case obligation.PollAnswer, obligation.PollApproval, obligation.PollCorrection:
+		w.Shell.Go(route.Poll{ID: o.Meeting})
+	case obligation.Comment, obligation.Approval, obligation.Correction, obligation.Signature:
+		w.Shell.Go(route.ListedOfficialDocument{Meeting: o.Meeting, Ref: o.Official})
+	case obligation.DocumentsReview:
+		openSubmission(w.Env, o.Meeting, string(o.Item))
+	case obligation.Documents, obligation.AdvanceVote:
+		w.Shell.Go(route.Meeting{ID: o.Meeting, Item: o.Item})
+	default:
+		w.Shell.Go(route.Meeting{ID: o.Meeting, Tab: "people"})
+	}
+}
+
+// AddReminderPrompt registers the panel that says whom the user's latest reminder has reached.
+func AddReminderPrompt(env shell.Env) {
+	shell.AddPrompt(env.Shell, func() int { return env.Owed.Outcome().Revision }, func(int, func()) fyne.CanvasObject {
+		return buildOutcome(env, env.Owed.Outcome())
+	})
+}
+
+// maxNamesInOutcome limits each line of the outcome. The table has all people.
+const maxNamesInOutcome = 6
+
+func buildOutcome(env shell.Env, outcome owed.Outcome) fyne.CanvasObject {
+	var labels []string
+	namesByLabel := map[string][]string{}
+	isReached := map[string]bool{}
+	reached := 0
+	people := outcome.People()
+	for _, r := range people {
+		state, _, channel := r.Contact.State()
+		label := contactText(state, channel)
+		if state == protocol.NotReachable {
+			label = i18n.T("waiting.only_in_app")
+		}
+		if namesByLabel[label] == nil {
+			labels = append(labels, label)
+		}
+
+		name := r.Name
+		isReached[label] = state.IsReached()
+		if state.IsReached() {
+			reached++
+		} else if r.Phone != "" {
+			name += " (" + r.Phone + ")"
+		}
+		namesByLabel[label] = append(namesByLabel[label], name)
+	}
+
+	title := i18n.T("waiting.outcome", reached, len(people))
+	closeButton := widget.NewIconButton(icons.X, i18n.T("common.close"), env.Owed.DismissOutcome).WithoutLabel()
+	column := widget.Column(8, widget.Row(8, 0, widget.NewText(title, widget.StyleStrong), closeButton))
+	for _, label := range labels {
+		names := namesByLabel[label]
+		list := strings.Join(names[:min(len(names), maxNamesInOutcome)], ", ")
+		if len(names) > maxNamesInOutcome {
+			list = i18n.T("waiting.and_others", list, len(names)-maxNamesInOutcome)
+		}
+
+		if text := i18n.Join(": ", label, list); isReached[label] {
+			column.Add(widget.Row(8, 1, widget.NewIcon(icons.Check, theme.PositiveColor, 20), widget.NewText(text, widget.StyleBody)))
+		} else {
+			column.Add(widget.NewText(text, widget.StyleSecondary))
+		}
+	}
+
+	if unreached := outcome.Unreached(); len(unreached) > 0 {
+		done := env.Shell.Host.Lifecycle.MainThreadCallback(env.Shell.ShowCommandResult)
+		buttons := widget.NewWrappingRow(8, widget.NewButton(i18n.T("waiting.called"), widget.ButtonPlain, func() {
+			env.Owed.RecordCalls(unreached, done)
+		}))
+		if text := outcome.TextForChat(); text != "" {
+			buttons.Add(widget.NewButton(i18n.T("waiting.copy"), widget.ButtonTinted, func() {
+				input.CopyText(text)
+				env.Shell.ShowToast(i18n.T("desk.copied"))
+			}).WithIcon(icons.Copy))
+		}
+		column.Add(buttons)
+	}
+
+	return widget.NewPanel(column)
+}
