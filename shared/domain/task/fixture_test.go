@@ -123,12 +123,16 @@ func newMessage(step string, text ...string) task.Message {
 
 // newFixtureWithTask returns a fixture with one task. The chair is the assigner, the test person "lead" is the
 // assignee, and the task has one helper.
-func newFixtureWithTask(t rapid.TB) *fixture {
+func newFixtureWithTask(t rapid.TB) *fixture { return newFixtureWithRepeat(t, "") }
+
+// newFixtureWithRepeat is like newFixtureWithTask for a task that repeats.
+func newFixtureWithRepeat(t rapid.TB, every task.Interval) *fixture {
 	w := newFixture()
 	w.mustDo(t, clerk, task.Assign{
 		Ref:         taskRef,
 		Description: "Trình phương án sắp xếp trụ sở",
 		Due:         "2026-12-15",
+		Every:       every,
 		Assignee:    newParty(leadAssignee),
 		Helpers:     []task.Party{newParty(helper)},
 		Assigner:    newParty(chair),

@@ -242,7 +242,7 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 		give(func(c *task.Assign) { c.Description = " \n " }),
 		give(func(c *task.Assign) { c.Description = long }),
 		give(func(c *task.Assign) { c.Task = "a b" }),
-		give(func(c *task.Assign) { c.Assignee.Person = "" }),
+		give(func(c *task.Assign) { c.Assignee = task.Party{Unit: "Sở"} }),
 		give(func(c *task.Assign) { c.Assignee.Name = long }),
 		give(func(c *task.Assign) { c.Source.Item = "i-1" }),
 		give(func(c *task.Assign) { c.Source.Title = long }),

@@ -109,12 +109,12 @@ func (r Reading) compare(t Task, s Sentence, isReworded bool) Mark {
 	// A sentence without a deadline leaves the task's deadline open to choice, unless it has lost one.
 	m.HasOtherDue = s.Due != t.Due && (s.Due != "" || before.Due != "")
 
-	switch s.Assignee {
-	case t.Assignee.Person:
-	case "": // the assignee was chosen by hand, for the words that began the sentence
+	switch {
+	case s.Assignee == t.Assignee.Person, t.Group != "": // a sentence is read for one assignee, and so cannot contradict a group
+	case s.Assignee == "": // the assignee was chosen by hand, for the words that began the sentence
 		m.HasOtherAssignee = before.Assignee != "" || !slices.Equal(firstWords(before.Description), firstWords(s.Description))
 	default: // any person of a unit may do its work
-		assignee := roster.Person{ID: t.Assignee.Person, Name: t.Assignee.Name, Unit: t.Assignee.Unit}
+		assignee := roster.Person{ID: "0", Name: t.Assignee.Name, Unit: t.Assignee.Unit}
 		m.HasOtherAssignee = ReadSentence(s.Description, []roster.Person{assignee}, r.day).Assignee == ""
 	}
 

@@ -37,7 +37,11 @@ func (p Party) normalizeAssignee(field string) (Party, error) {
 		to   *string
 		from string
 		most int
-	}{{&out.Name, p.Name, max(roster.MaxName, roster.MaxUnit)}, {&out.Position, p.Position, roster.MaxPosition}, {&out.Unit, p.Unit, roster.MaxUnit}} {
+	}{
+		{&out.Name, p.Name, max(roster.MaxName, roster.MaxUnit)},
+		{&out.Position, p.Position, roster.MaxPosition},
+		{&out.Unit, p.Unit, roster.MaxUnit},
+	} {
 		var ok bool
 		if *f.to, ok = text.CleanLine(f.from, 0, f.most); !ok {
 			return p, newRefusal(meeting.Invalid, field)

@@ -37,6 +37,7 @@ func sampleCommands() []task.Command {
 		task.Withdraw{Ref: taskRef, Text: "Không cần nữa"},
 		task.Amend{Ref: taskRef, Description: "Trình phương án khác"},
 		task.SetReminders{Ref: taskRef, Rules: &task.ReminderRules{Before: []int{1}}},
+		task.StopRepeating{Ref: taskRef},
 		task.TakeOver{Ref: taskRef, By: newParty(admin)},
 	}
 }
@@ -99,7 +100,7 @@ func commandOutcome(w *fixture, who task.PersonID, c task.Command) string {
 }
 
 func newFixtureInState(t *testing.T, state string) *fixture {
-	w := newFixtureWithTask(t)
+	w := newFixtureWithRepeat(t, task.Monthly)
 	if state != "given" {
 		w.mustDo(t, leadAssignee, task.Accept{Ref: taskRef})
 	}
