@@ -454,7 +454,7 @@ func TestRestoredMeetingGetsNewCalendarEntry(t *testing.T) { // [C58] [H34]
 		}
 
 		for _, email := range pending[0].Messages {
-			hasNewUID := strings.Contains(string(email.Calendar), "UID:"+testMeetingID+".1@")
+			hasNewUID := strings.Contains(string(email.Calendar), "UID:"+testMeetingID+".1.2@")
 			if !hasNewUID || !strings.Contains(email.Text, "thay thông báo hủy") {
 				t.Errorf("%s\n%s", email.Text, email.Calendar)
 			}

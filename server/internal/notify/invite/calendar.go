@@ -19,7 +19,6 @@ func (inv Invitation) BuildCalendarFile(from mail.Address) ([]byte, error) {
 	inv.Revision = inv.RevisionToPassOn()
 	from = mail.Address{Name: cmp.Or(from.Name, inv.Data.Issuer()), Address: cmp.Or(from.Address, organizerWithoutMail)}
 	held := inv.Revision.withFallbackIfUnscheduled(Revision{Starts: inv.State.Rescheduled.Starts, Ends: inv.State.Rescheduled.Ends})
-	held.LastCancel = inv.Revision.LastCancel
 	description := strings.Join(append(inv.detailLines(), inv.Data.Issuer()), "\n")
 	isCalledOff := inv.Revision.Cancelled || inv.Revision.Starts.IsZero()
 	if isCalledOff {
@@ -48,7 +47,7 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	calendar.SetProductId("-//phonghop//phonghop//VI")
 	calendar.SetCalscale("GREGORIAN")
 	calendar.SetMethod(ics.Method(calendarMethodFor(to, withdrawn)))
-	event := calendar.AddEvent(calendarUID(inv.Meeting, inv.calendarEntryFor(lastSent), lastSent.lastCancelBefore(withdrawn)))
+	event := calendar.AddEvent(calendarUID(inv.Meeting, inv.calendarEntryFor(lastSent), inv.lastCancelFor(lastSent, withdrawn)))
 	event.SetDtStampTime(inv.At)
 	event.SetSequence(inv.Revision.Sequence)
 	event.SetStartAt(revision.Starts)
@@ -93,6 +92,14 @@ func (inv Invitation) calendarEntryFor(held Revision) int {
 		return held.CalendarEntry
 	}
 	return inv.State.Reopened.Cancellations
+}
+
+// lastCancelFor returns Revision.LastCancel for somebody who holds a revision. One who holds none gets the UID of the calendar file.
+func (inv Invitation) lastCancelFor(held Revision, isCalledOff bool) int {
+	if held.Sequence == 0 {
+		return inv.Revision.LastCancel
+	}
+	return held.lastCancelBefore(isCalledOff)
 }
 
 func calendarUID(meetingID string, entry, lastCancel int) string {

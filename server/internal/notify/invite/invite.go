@@ -44,6 +44,16 @@ type Recipient struct {
 	meeting.Participant
 	Address  string
 	LastSent Revision // last revision sent to this person
+	// LastTexted is the last revision sent by SMS. It is newer than LastSent if the e-mail that went with it has not been sent.
+	LastTexted Revision
+}
+
+// lastKnown returns the last revision sent in any channel.
+func (r Recipient) lastKnown() Revision {
+	if r.LastTexted.Sequence > r.LastSent.Sequence {
+		return r.LastTexted
+	}
+	return r.LastSent
 }
 
 // BuildPDFAttachment returns the invitation PDF that is attached to the e-mails.
@@ -75,12 +85,12 @@ func (inv Invitation) BuildEmail(from mail.Address, recipient Recipient) (sendqu
 	isCalledOff := withdrawn || inv.isPostponedFor(recipient.LastSent)
 	email := sendqueue.Message{Person: recipient.Person, To: to, NoAttachments: isCalledOff || inv.OmitsFile}
 	email.Subject, email.Text = inv.subjectAndBody(recipient, withdrawn)
-	var err error
 	email.Short = inv.shortText(recipient, withdrawn)
 	if !withdrawn && inv.ReplyURLs[recipient.Person] == "" { // one link is enough for an SMS
 		email.Link = "/meeting/" + inv.Meeting
 	}
 
+	var err error
 	email.CalendarMethod = calendarMethodFor(to, isCalledOff)
 	email.Calendar, err = inv.buildCalendarFor(from, to, recipient.LastSent, isCalledOff, email.Text)
 	return email, err
@@ -167,7 +177,7 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 func (inv Invitation) shortText(recipient Recipient, withdrawn bool) string {
 	title := inv.Data.Meeting.Title
 	issuer := inv.Data.Issuer()
-	held := recipient.LastSent
+	held := recipient.lastKnown()
 	lead := func(action string, at time.Time) string {
 		return strings.TrimSpace(action + " " + wording.ShortTime(at))
 	}

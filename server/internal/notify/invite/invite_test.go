@@ -69,6 +69,16 @@ func recipient(m meeting.State, id meeting.PersonID, lastSent Revision) Recipien
 	return Recipient{Participant: m.People[id], Address: string(id) + "@hailam.gov.vn", LastSent: lastSent}
 }
 
+// addressesOf gives e-mail addresses to some people.
+func addressesOf(people ...roster.PersonID) func(roster.PersonID) string {
+	return func(id roster.PersonID) string {
+		if !slices.Contains(people, id) {
+			return ""
+		}
+		return string(id) + "@hailam.gov.vn"
+	}
+}
+
 // parseEvent parses a calendar with one event and returns a getter for its properties.
 func parseEvent(t *testing.T, data []byte) (*ics.Calendar, func(ics.ComponentProperty) string) {
 	t.Helper()
@@ -248,7 +258,7 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 
 	send := func(withdraw bool) {
 		t.Helper()
-		people, previous, err := RecipientStatuses(m, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}}, deliveries)
+		people, previous, err := RecipientStatuses(m, addressesOf("an"), deliveries)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -269,7 +279,7 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 			State:    sendqueue.Sent,
 			Metadata: email.Metadata,
 		})
-		if _, last, err = RecipientStatuses(m, nil, deliveries); err != nil {
+		if _, last, err = RecipientStatuses(m, addressesOf(), deliveries); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -311,7 +321,8 @@ Nội dung 2: Quy hoạch ven sông
 Nội dung 3
 
 Giấy mời và chương trình ở tệp PDF kèm theo.
-Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy. Nếu chưa dùng ứng dụng, đề nghị trả lời thư này.
+Đề nghị đọc tài liệu trong ứng dụng Phòng họp không giấy.
+Đề nghị xác nhận dự họp trong ứng dụng Phòng họp không giấy.
 
 Ủy ban nhân dân thành phố Hải Lam`
 	if got := strings.ReplaceAll(email.Text, m.Title, "Phiên họp"); got != want {

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	ics "github.com/arran4/golang-ical"
+
 	"phonghop/server/internal/notify/sendqueue"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -26,11 +28,7 @@ type sendingFixture struct {
 
 func (f *sendingFixture) load() (Invitation, []Status) {
 	f.t.Helper()
-	people, previous, err := RecipientStatuses(
-		f.state,
-		map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}, "moi": {Mail: "moi@hailam.gov.vn"}},
-		f.deliveries,
-	)
+	people, previous, err := RecipientStatuses(f.state, addressesOf("an", "moi"), f.deliveries)
 	if err != nil {
 		f.t.Fatal(err)
 	}
@@ -190,7 +188,7 @@ for c in icalendar.Calendar.from_ical(sys.stdin.buffer.read(), multiple=True):
     print(c["METHOD"], e["UID"], e["SEQUENCE"], e["STATUS"], e.decoded("DTSTART").date(), e["ORGANIZER"], e.get("ATTENDEE"))
 `
 
-// RFC 5546 requires one UID, a higher SEQUENCE for each update and cancellation, and an ORGANIZER.
+// RFC 5546 requires a higher SEQUENCE for each update and cancellation, and an ORGANIZER.
 func TestCalendarsWithPythonICalendar(t *testing.T) {
 	const python = "/usr/bin/python3"
 	prereq.SkipOrFailIfMissing(t, exec.CommandContext(t.Context(), python, "-c", "import icalendar").Run())
@@ -214,12 +212,12 @@ func TestCalendarsWithPythonICalendar(t *testing.T) {
 	const want = `REQUEST m@phonghop 1 CONFIRMED 2026-11-24
 REQUEST m@phonghop 2 CONFIRMED 2026-11-24
 CANCEL m@phonghop 3 CANCELLED 2026-11-24
-REQUEST m@phonghop 4 CONFIRMED 2026-11-24
-REQUEST m@phonghop 5 CONFIRMED 2026-12-01
-CANCEL m@phonghop 6 CANCELLED 2026-12-01
-REQUEST m@phonghop 7 CONFIRMED 2026-12-08
-CANCEL m@phonghop 8 CANCELLED 2026-12-08
-CANCEL m@phonghop 8 CANCELLED 2026-12-08 mailto:noreply@phonghop.invalid None
+REQUEST m.0.3@phonghop 4 CONFIRMED 2026-11-24
+REQUEST m.0.3@phonghop 5 CONFIRMED 2026-12-01
+CANCEL m.0.3@phonghop 6 CANCELLED 2026-12-01
+REQUEST m.0.6@phonghop 7 CONFIRMED 2026-12-08
+CANCEL m.0.6@phonghop 8 CANCELLED 2026-12-08
+CANCEL m.0.6@phonghop 8 CANCELLED 2026-12-08 mailto:noreply@phonghop.invalid None
 `
 	if got := strings.ReplaceAll(string(out), " mailto:vanphong@hailam.gov.vn mailto:moi@hailam.gov.vn", ""); err != nil || got != want {
 		t.Errorf("%v:\n%s", err, out)
@@ -236,5 +234,73 @@ func TestSequenceGrowsWithAgendaAfterTextCopy(t *testing.T) {
 	f.changeItem("a", func(i *meeting.AgendaItem) { i.Details.Title = "Khác" })
 	if held, got := copies[1].Revision, copies.Latest(Revision{}).Next(f.state, false); got.Sequence <= held.Sequence {
 		t.Errorf("sequence %d after %d", got.Sequence, held.Sequence)
+	}
+}
+
+// Thunderbird shows only the calendar part.
+func TestCalendarDescriptionHasTheLetter(t *testing.T) { // [H34]
+	emails, _ := emailsOfEventfulMeeting(t)
+	for i, reason := range map[int]string{4: "Chủ tịch đi công tác", 5: "Chờ ý kiến của tỉnh", 7: "Bão số 9"} {
+		_, value := parseEvent(t, emails[i].Calendar)
+		if got := value(ics.ComponentPropertyDescription); !strings.HasPrefix(got, emails[i].Text) || !strings.Contains(got, reason) {
+			t.Errorf("e-mail %d: DESCRIPTION = %s", i, got)
+		}
+	}
+}
+
+// Thunderbird ignores the SEQUENCE of a CANCEL, so only another UID keeps an old one from deleting the new date.
+func TestUIDChangesOnlyAfterCancel(t *testing.T) { // [H34] [H35]
+	for _, sendsEmail := range []bool{true, false} {
+		f := &sendingFixture{t: t, state: sampleMeeting()}
+		planned := f.state.Starts
+		guest := f.state.People["moi"]
+		var copies Copies
+		for i, step := range []struct {
+			change func()
+			want   string
+		}{
+			{func() {}, "m@phonghop"},
+			{func() { f.state.Place = "Hội trường" }, "m@phonghop"},
+			{func() { delete(f.state.People, "moi") }, "m@phonghop"},
+			{func() { f.state.People["moi"] = guest }, "m@phonghop"}, // only the guest's own UID changes
+			{func() { f.state.Starts = planned.Add(time.Hour) }, "m@phonghop"},
+			{func() {
+				f.state.Starts = time.Time{}
+				f.state.Rescheduled.Starts = planned
+			}, "m@phonghop"},
+			{func() { f.state.Starts = planned.Add(2 * time.Hour) }, "m.0.6@phonghop"},
+			{func() { f.state.Place = "Phòng họp số 2" }, "m.0.6@phonghop"},
+			{func() { f.state.Cancelled = meeting.CancellationRecord{Reason: "Bão", At: planned} }, "m.0.6@phonghop"},
+		} {
+			step.change()
+			var email []byte
+			if sendsEmail {
+				email = f.sendDue()["an"].Calendar
+			}
+
+			inv, _ := f.load()
+			inv = newInvitation(f.state, copies.Latest(inv.Previous))
+			file, err := inv.BuildCalendarFile(sender)
+			copies = copies.With(inv, protocol.InvitationAsCalendar, "")
+			uid := []byte("\r\nUID:" + step.want + "\r\n")
+			if err != nil || !bytes.Contains(file, uid) || email != nil && !bytes.Contains(email, uid) {
+				t.Errorf("step %d: want %s; %v\n%s\n%s", i, step.want, err, file, email)
+			}
+		}
+	}
+}
+
+func TestInviteeWhoGotOnlyTheSMSLearnsOfTheCancellation(t *testing.T) { // [H34]
+	f := &sendingFixture{t: t, state: sampleMeeting()}
+	delete(f.state.People, "moi")
+	f.sendDue()
+	texted := f.deliveries[0]
+	texted.Channel = protocol.BySMS
+	f.deliveries[0].State = sendqueue.Refused
+	f.deliveries = append(f.deliveries, texted)
+
+	f.state.Cancelled = meeting.CancellationRecord{Reason: "Bão", At: f.state.Starts}
+	if got := f.sendDue()["an"].Short; !strings.HasPrefix(got, "Hủy họp 08:00 24/11: Phiên họp") {
+		t.Errorf("SMS = %q", got)
 	}
 }

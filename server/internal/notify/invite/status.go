@@ -30,6 +30,8 @@ type Status struct {
 type emailMetadata struct {
 	Revision            // as this recipient sees it
 	OnlyThisPerson bool `json:"only_this_person,omitempty"` // withdrawn for this person only
+	// MeetingLastCancel is the LastCancel of the meeting's own revision, which calendar files have.
+	MeetingLastCancel int `json:"meeting_last_cancel,omitempty"`
 }
 
 // IsScheduleOutdated reports whether a delivery invites to a meeting that has since been moved or called off.
@@ -67,6 +69,7 @@ func RecipientStatuses(
 		revision := metadata.Revision
 		meetingRevision := metadata.Revision
 
+		meetingRevision.LastCancel = metadata.MeetingLastCancel
 		meetingRevision.Cancelled = revision.Cancelled && !metadata.OnlyThisPerson
 		if meetingRevision.Sequence > last.Sequence || (meetingRevision.Sequence == last.Sequence && !meetingRevision.Cancelled) {
 			last = meetingRevision
@@ -88,6 +91,8 @@ func RecipientStatuses(
 			s.deliveredToAddress = delivery.Address
 		}
 	}
+
+	setLastTexted(byPerson, deliveries)
 
 	for _, id := range m.PeopleByPrecedence() {
 		p := m.People[id]
@@ -120,10 +125,20 @@ func RecipientStatuses(
 	return all, last, nil
 }
 
+func setLastTexted(byPerson map[roster.PersonID]*Status, deliveries []sendqueue.Delivery) {
+	for _, d := range deliveries {
+		var metadata emailMetadata
+		isTexted := d.Channel == protocol.BySMS && d.State == sendqueue.Sent
+		if s := byPerson[d.Person]; s != nil && isTexted && json.Unmarshal(d.Metadata, &metadata) == nil {
+			s.LastTexted = metadata.Revision
+		}
+	}
+}
+
 // HasValidInvitation reports whether a valid invitation was sent to the person or is queued for sending. If the mail
 // server refused a newer e-mail, the earlier invitation is still treated as valid.
 func (s Status) HasValidInvitation() bool {
-	wasInvited := s.LastSent.Sequence > 0 && !s.LastSent.Cancelled
+	wasInvited := s.lastKnown().Sequence > 0 && !s.lastKnown().Cancelled
 	return !s.LastRevision.Cancelled && (s.LastDelivery.State == sendqueue.Waiting || wasInvited)
 }
 
@@ -222,7 +237,8 @@ func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (s
 		meta.Cancelled = withdrawn
 		meta.Items = s.items
 		meta.CalendarEntry = inv.calendarEntryFor(s.LastSent)
-		meta.LastCancel = s.LastSent.lastCancelBefore(meta.isCalledOff())
+		meta.LastCancel = inv.lastCancelFor(s.LastSent, meta.isCalledOff())
+		meta.MeetingLastCancel = inv.Revision.LastCancel
 
 		if email.Metadata, err = json.Marshal(meta); err != nil {
 			return out, err

@@ -30,6 +30,9 @@ type fixture struct {
 	log   strings.Builder
 	*sendqueue.Service
 	stop func()
+	// gateways and isIsolated take effect at the next start.
+	gateways   map[protocol.Channel]sendqueue.Gateway
+	isIsolated func() bool
 }
 
 func newFixture(t *testing.T) *fixture {
@@ -47,6 +50,9 @@ func (fx *fixture) start() {
 		From:  mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"},
 		Now:   time.Now,
 		Log:   slog.New(slog.NewTextHandler(&fx.log, nil)),
+
+		Gateways:   fx.gateways,
+		IsIsolated: fx.isIsolated,
 	})
 
 	ctx, cancel := context.WithCancel(context.Background())
@@ -84,6 +90,7 @@ func (fx *fixture) enqueue(id string, n int) {
 			To:      mail.Address{Name: "Trần Thị An", Address: address(i)},
 			Subject: "Giấy mời",
 			Text:    "Kính mời",
+			Short:   "Mời họp",
 		})
 	}
 

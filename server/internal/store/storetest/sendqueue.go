@@ -2,6 +2,8 @@ package storetest
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
 	"net/mail"
 	"reflect"
 	"testing"
@@ -16,6 +18,7 @@ import (
 // RunEventLogTests.
 func RunMailQueueStoreTests(t *testing.T, setup func(t *testing.T) (open func() sendqueue.Store)) {
 	t.Run("Emails", func(t *testing.T) { testMailQueueEmails(t, setup(t)) })
+	t.Run("Channels", func(t *testing.T) { testMailQueueChannels(t, setup(t)()) })
 	t.Run("Contacts", func(t *testing.T) { testMailQueueContacts(t, setup(t)) })
 }
 
@@ -150,6 +153,43 @@ func testMailQueueEmails(t *testing.T, open func() sendqueue.Store) {
 
 	wantPendingMailings(t, s, other, second)
 	wantAddressForgotten(t, s, want)
+}
+
+// An outcome or a newer message in one channel leaves a person's other channels as they are.
+func testMailQueueChannels(t *testing.T, s sendqueue.Store) {
+	at := time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)
+	add := func(id string, channels ...protocol.Channel) error {
+		m := sendqueue.Mailing{ID: id, MeetingID: "m", QueuedAt: at, Expires: at.Add(time.Hour)}
+		for _, c := range channels {
+			m.Messages = append(m.Messages, sendqueue.Message{Person: "a", Channel: c, To: mail.Address{Address: "address"}})
+		}
+		return s.Add(t.Context(), m)
+	}
+
+	err := errors.Join(
+		add("one", "", protocol.BySMS, protocol.ByWebhook),
+		s.SaveOutcome(t.Context(), sendqueue.Delivery{MailingID: "one", Person: "a", Channel: protocol.BySMS, State: sendqueue.Sent, At: at}),
+		add("two", protocol.ByWebhook),
+		s.ForgetAddresses(t.Context(), "a"),
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	all, err := s.Deliveries(t.Context(), "m")
+	var got []string
+	for _, d := range all {
+		got = append(got, fmt.Sprintf("%s,%s,%s,%s,%s", d.MailingID, d.Person, d.Channel, d.State, d.Address))
+		isPending, err := s.IsPending(t.Context(), d.MailingID, d.Person, d.Channel)
+		if err != nil || isPending != (d.State == sendqueue.Waiting) {
+			t.Errorf("IsPending(%+v) = %v, %v", d, isPending, err)
+		}
+	}
+
+	want := []string{"one,a,,waiting,address", "one,a,sms,sent,", "one,a,webhook,replaced,", "two,a,webhook,waiting,address"}
+	if err != nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("Deliveries = %q, %v", got, err)
+	}
 }
 
 // wantPendingMailings checks the pending mailings.
