@@ -71,7 +71,8 @@ func (m meetingSource) readers(item meeting.ItemID, people ...PersonID) []Person
 }
 
 func (m meetingSource) replies() []Obligation {
-	hasFurtherDate := m.Phase == meeting.Adjourned && !m.Rescheduled.At.IsZero() && !m.Starts.IsZero()
+	n := len(m.Sittings)
+	hasFurtherDate := m.Phase == meeting.Adjourned && n > 0 && m.Rescheduled.At.After(m.Sittings[n-1].Started) && !m.Starts.IsZero()
 	if (m.Phase != meeting.Published && !hasFurtherDate) || m.IsPostponed() {
 		return nil
 	}
@@ -130,7 +131,10 @@ func (m meetingSource) advanceVotes() (out []Obligation) {
 			o.OwedBy = without(v.PendingVoters(), func(who PersonID) bool { return !m.MayVote(who, item, v) })
 			o.Due = v.Deadline
 			o.Lapses = true
-			o.Occasion.At = v.Opened
+			o.Occasion = Occasion{At: v.Opened, Count: v.Reminded}
+			if v.Reminded > 0 {
+				o.Occasion.Cause = Reminded
+			}
 			out = append(out, o)
 		}
 	}
@@ -199,7 +203,7 @@ func (m meetingSource) pollAnswers() []Obligation {
 	o.OwedTo = m.readers("", cmp.Or(m.Consultation.OnPaper.By, sent.By))
 	o.Due = m.Ends
 	o.Lapses = true
-	o.Occasion = Occasion{By: sent.By, For: m.Consultation.OnPaper.By, At: sent.At}.orLaterReminder(m.RemindedAt)
+	o.Occasion = Occasion{By: sent.By, At: sent.At}.orLaterReminder(m.RemindedAt)
 	return []Obligation{o}
 }
 

@@ -1,4 +1,4 @@
-// Package obligation derives what people owe each other: replies, documents, answers, approvals, signatures and tasks (SPEC [N1]).
+// Package obligation derives what people owe each other: replies, documents, answers, approvals, signatures and tasks (SPEC [Z20]).
 //
 // An [Obligation] is never stored as a fact. It exists while the state of its meeting or task says so. The inbox, the list of what a
 // person waits for, the notices and the reminders are all made from it. The package is pure.
@@ -85,12 +85,17 @@ type Occasion struct {
 	For PersonID `json:"for,omitempty"`
 	// At is zero if the state does not have the time.
 	At time.Time `json:"at,omitzero"`
+	// Count tells apart occasions of which the state has only a number.
+	Count int `json:"count,omitempty"`
 	// WaitsForMorning is true if the notice joins the next automatic reminder, and does not leave at once.
 	WaitsForMorning bool `json:"waits_for_morning,omitempty"`
 }
 
 // ID identifies an obligation for as long as it is owed.
 type ID string
+
+// IsOfTask reports whether the obligation comes from a task.
+func (id ID) IsOfTask() bool { return strings.HasPrefix(string(id), "task_") }
 
 // Obligation is one thing that one or several people owe.
 type Obligation struct {
@@ -130,7 +135,7 @@ func (o Obligation) ID() ID {
 
 // Version changes whenever those who owe the obligation must be told again: with its Occasion and its deadline.
 func (o Obligation) Version() string {
-	return fmt.Sprintf("%s/%d/%d", o.Occasion.Cause, o.Occasion.At.UnixMilli(), o.Due.Unix())
+	return fmt.Sprintf("%s/%d/%d/%d", o.Occasion.Cause, o.Occasion.At.UnixMilli(), o.Occasion.Count, o.Due.Unix())
 }
 
 // IsOwedBy reports whether the person owes it.
@@ -141,9 +146,15 @@ func (o Obligation) IsAwaitedBy(who PersonID) bool {
 	return (slices.Contains(o.OwedTo, who) || slices.Contains(o.Secretaries, who)) && !(o.IsShared && o.IsOwedBy(who))
 }
 
-// HasLapsed reports whether it can no longer be done.
+// IsDueAtMeeting reports whether Due is the planned start of a meeting.
+func (k Kind) IsDueAtMeeting() bool { return k == Reply || k == Attendees }
+
+// HasLapsed reports whether it can no longer be done. A meeting may open late, so what is due at its start lasts for that day.
 func (o Obligation) HasLapsed(now time.Time) bool {
-	return o.Lapses && !o.Due.IsZero() && !now.Before(o.Due)
+	if !o.Lapses || o.Due.IsZero() || now.Before(o.Due) {
+		return false
+	}
+	return !o.Kind.IsDueAtMeeting() || org.DateOf(now) > org.DateOf(o.Due)
 }
 
 // IsLate reports whether its deadline has passed. A deadline on a day off counts as the next working day.

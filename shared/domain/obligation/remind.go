@@ -21,7 +21,7 @@ func IsDaytime(t time.Time) bool {
 	return sinceMidnight >= MorningTime && sinceMidnight < EveningTime
 }
 
-// meetingRules are the reminder rules for everything but tasks (SPEC [N4]).
+// meetingRules are the reminder rules for everything but tasks (SPEC [Z23]).
 var meetingRules = task.ReminderRules{Before: []int{1, 0}, Late: 1, Escalate: 3, Wait: 2, Again: 5}
 
 // maxMeetingReminderDays ends the reminders about a draft that the office has given up, in working days.

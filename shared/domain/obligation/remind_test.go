@@ -52,7 +52,7 @@ func daysOf(o obligation.Obligation, isDue func(obligation.Schedule, obligation.
 }
 
 // In 2027, the days off for Tết are 4 to 10 February.
-func TestRemindersComeBeforeOnAndAfterTheDeadline(t *testing.T) { // [N4] [Z6]
+func TestRemindersComeBeforeOnAndAfterTheDeadline(t *testing.T) { // [Z23] [Z6]
 	reminds := obligation.Schedule.Reminds
 	escalates := obligation.Schedule.Escalates
 	withoutAccount := newTask("2027-02-02")
@@ -85,7 +85,7 @@ func TestRemindersComeBeforeOnAndAfterTheDeadline(t *testing.T) { // [N4] [Z6]
 	}
 }
 
-func TestMissedMorningsAndAWrongClockCauseOneReminder(t *testing.T) { // [N4]
+func TestMissedMorningsAndAWrongClockCauseOneReminder(t *testing.T) { // [Z23]
 	o := find(t, newTask("2027-01-26"), obligation.TaskResult)
 	now := at("2027-01-28 15:00") // no rule names this day
 	schedule := obligation.NewSchedule(nil, now)
@@ -97,7 +97,7 @@ func TestMissedMorningsAndAWrongClockCauseOneReminder(t *testing.T) { // [N4]
 	}
 }
 
-func TestDeadlineOnADayOffIsLateAfterTheNextWorkingDay(t *testing.T) { // [N1]
+func TestDeadlineOnADayOffIsLateAfterTheNextWorkingDay(t *testing.T) { // [Z20]
 	o := find(t, newTask("2027-01-23"), obligation.TaskResult) // a Saturday
 	if o.IsLate(nil, at("2027-01-25 23:59")) || !o.IsLate(nil, at("2027-01-26 00:00")) {
 		t.Error("it is not late from Tuesday on")

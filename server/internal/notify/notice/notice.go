@@ -1,4 +1,4 @@
-// Package notice tells people of what they owe, reminds them, and knows who was reached (SPEC [N2] to [N7]).
+// Package notice tells people of what they owe, reminds them, and knows who was reached (SPEC [Z21] to [Z26]).
 //
 // It compares the current obligations with its ledger, which has the contacts made for each. So a crash loses no notice: what is owed and
 // was not told is found again. A message is queued before the ledger is written, under a key that its cause determines, and nobody is

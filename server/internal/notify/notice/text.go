@@ -120,18 +120,13 @@ func (l line) heading() string { return wording.Heading(l.action(false), l.title
 // hasDeadline is false for a notice that only informs.
 func (l line) hasDeadline() bool { return !l.obligation.Due.IsZero() && l.Kind != obligation.TaskNews }
 
-// isAboutMeetingTime reports whether the deadline is the start of a meeting.
-func (l line) isAboutMeetingTime() bool {
-	return l.Kind == obligation.Reply || l.Kind == obligation.Attendees
-}
-
 // deadline returns the sentence with the deadline, or "". It has no word such as "today", because the message may arrive later.
 func (l line) deadline() string {
 	due := l.obligation.Due.In(workday.VietnamTimeZone)
 	switch {
 	case !l.hasDeadline():
 		return ""
-	case l.isAboutMeetingTime():
+	case l.Kind.IsDueAtMeeting():
 		return "Thời gian họp: " + datefmt.LongTime(due) + ", " + datefmt.LongWeekdayAndDate(due) + "."
 	case l.Kind == obligation.Comment:
 		return "Hạn góp ý: " + datefmt.LongTimeAndDate(due) + "."
@@ -149,7 +144,7 @@ func (l line) lead() string {
 	switch {
 	case !l.hasDeadline():
 		return l.action(true)
-	case l.isAboutMeetingTime():
+	case l.Kind.IsDueAtMeeting():
 		return l.action(true) + " " + wording.ShortTime(l.obligation.Due)
 	case l.obligation.Lapses:
 		return "Hạn " + wording.ShortTime(l.obligation.Due) + ", " + text.LowerFirst(l.action(true))
@@ -214,24 +209,18 @@ func (l *line) nameTask(names wording.Names, t task.Task) {
 func (l *line) nameInMeeting(names wording.Names) {
 	state := l.state
 	l.title = names.Title(state)
-	l.link = "/meeting/" + l.Meeting
-	if state.Purpose == meeting.ForOpinions {
-		l.link = "/opinions/" + l.Meeting
-	}
+	l.link = "/owed/" + string(l.obligation.ID()) // its recipient may not see the meeting
 
 	switch {
 	case l.Official.Type != "":
-		l.link = "/"
 		l.nameOfficial(names)
 	case l.Item != "":
-		l.link = "/" // its recipient may not see the meeting yet
 		l.title = "nội dung xem trong ứng dụng"
 		if !names.IsItemWithheld(state, l.Item) {
 			l.title = strings.TrimRight(l.obligation.Title, ".")
 		}
 		l.details = append(l.details, names.TitleLine(state))
 	case l.Kind == obligation.Attendees:
-		l.link = "/admin/invitation"
 		l.details = append(l.details, "Đơn vị được mời: "+l.obligation.OwedByName+".")
 	case l.Kind == obligation.PollAnswer:
 		if slices.ContainsFunc(state.ConsultationQuestions(), func(v meeting.Voting) bool { return v.Plan.CountsSilenceAsConsent() }) {
@@ -239,7 +228,7 @@ func (l *line) nameInMeeting(names wording.Names) {
 		}
 	}
 
-	if l.isAboutMeetingTime() && state.Place != "" {
+	if l.Kind.IsDueAtMeeting() && state.Place != "" {
 		l.details = append(l.details, "Địa điểm: "+state.Place+".")
 	}
 }

@@ -3,6 +3,7 @@ package notice
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -27,7 +28,13 @@ func (s *Service) Owed(who roster.PersonID) (owed []obligation.Obligation, remin
 		owed = append(owed, withoutPeople(o))
 	}
 	slices.SortFunc(owed, compareUrgency)
-	return owed, s.ledger.unseenReminders(who)
+
+	// The record of an obligation remains while others owe it. That of a task ends with its own step.
+	reminded = s.ledger.unseenReminders(who)
+	maps.DeleteFunc(reminded, func(id obligation.ID, _ time.Time) bool {
+		return !id.IsOfTask() && !slices.ContainsFunc(owed, func(o obligation.Obligation) bool { return o.ID() == id })
+	})
+	return owed, reminded
 }
 
 func (s *Service) owedInMeetings(who roster.PersonID) []obligation.Obligation {

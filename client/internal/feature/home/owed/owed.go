@@ -1,4 +1,4 @@
-// Package owed has what the user owes others, and what others owe the user (SPEC [N1]). It reports what the user has opened, and sends
+// Package owed has what the user owes others, and what others owe the user (SPEC [Z20]). It reports what the user has opened, and sends
 // their reminders.
 package owed
 

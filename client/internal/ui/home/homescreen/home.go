@@ -96,13 +96,18 @@ func (v *Page) TypedRune(r rune) {
 func (v *Page) Draw() fyne.CanvasObject {
 	column := v.buildBody()
 
+	width := float32(1280)
+	if v.isDesk() {
+		width = 1900
+	}
+
 	padding := float32(28)
 	if v.Shell.IsCompact() {
 		padding = 16
 	}
 
-	pane.SetScrollContent(v.scroll, widget.MaxWidth(1280, widget.WithPadding(padding, 4, column)))
-	header := widget.MaxWidth(1280, widget.WithPadding(padding, padding/2-2, v.buildHeader()))
+	pane.SetScrollContent(v.scroll, widget.MaxWidth(width, widget.WithPadding(padding, 4, column)))
+	header := widget.MaxWidth(width, widget.WithPadding(padding, padding/2-2, v.buildHeader()))
 	return widget.NewTopMiddleBottomLayout(header, v.Shell.WithStatus(v.scroll, v.data.Meetings.Status), nil)
 }
 
@@ -118,15 +123,19 @@ func (v *Page) buildBody() fyne.CanvasObject {
 	column := widget.Column(theme.Gap, next)
 	own := v.buildInbox()
 	waiting := v.waiting.build(v.data.Waiting, v.data.Meetings.Today)
+	schedule := v.buildSchedule()
 	if v.isDesk() {
-		column = widget.Column(theme.Gap, pane.WithSideColumn(next, widget.Column(theme.Gap, own...), 400, 560))
+		if len(own) == 0 {
+			own, schedule = schedule, nil
+		}
+		column = widget.Column(theme.Gap, pane.WithSideColumn(next, widget.Column(theme.Gap, own...), 400, 680))
 		column.Add(widget.Column(8, waiting...))
 		own = nil
 		waiting = nil
 	}
 
 	lists := widget.Column(theme.Gap, append(own, v.buildStarted()...)...)
-	if schedule := v.buildSchedule(); len(schedule) > 0 {
+	if len(schedule) > 0 {
 		lists = pane.WithSideColumn(lists, widget.Column(theme.Gap, schedule...), 480, 330)
 	}
 	if v.data.Meetings.Loaded || len(v.data.Inbox) > 0 {

@@ -1,6 +1,7 @@
 package homescreen
 
 import (
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -19,6 +20,7 @@ import (
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/protocol"
 )
 
@@ -42,6 +44,20 @@ func openInboxRow(env shell.Env, r inbox.Row) {
 	case r.Kind == inbox.JoinRoom:
 		askToJoinRoom(env, r)
 	}
+}
+
+// OpenOwed opens the place of something that the user owes in a meeting or a poll, or says that it is no longer owed.
+func OpenOwed(env shell.Env, id obligation.ID) {
+	owed := env.Owed.InMeetings()
+	at := slices.IndexFunc(owed, func(o obligation.Obligation) bool { return o.ID() == id })
+	for _, row := range Inbox(env, env.Agenda.Meetings()) {
+		if at >= 0 && row.Subject == owed[at].Subject {
+			openInboxRow(env, row)
+			return
+		}
+	}
+
+	env.Shell.ShowToast(i18n.T("inbox.no_longer_owed"))
 }
 
 // askToJoinRoom shows another room's request. Closing the dialog gives no answer.
@@ -175,7 +191,7 @@ func NotifyReminders(env shell.Env) {
 func inboxChips(r inbox.Row, today time.Time) []*widget.Chip {
 	switch due := r.Due.Local(); {
 	case r.IsLate:
-		return []*widget.Chip{widget.NewChip(lateText(due, today), widget.ChipNegative)}
+		return []*widget.Chip{widget.NewChip(i18n.N("inbox.late", daysLate(due, today)), widget.ChipNegative)}
 	case !due.IsZero() && datefmt.Date(due) == datefmt.Date(today):
 		return []*widget.Chip{widget.NewChip(i18n.T("task.today"), widget.ChipWaiting)}
 	case !due.IsZero():

@@ -362,14 +362,14 @@ func TestInboxLeadsThroughTheStepsOfATask(t *testing.T) {
 		}
 
 		assignTask(r, ref.Task, "Rà soát quỹ đất\nTheo từng xã", apptest.StartTime.Format(time.DateOnly))
-		takeStep(apptest.Member, "Nhận nhiệm vụ", task.Accept{Ref: ref})
-		report := task.Report{Ref: ref, Message: task.Message{Step: "1", Text: "Đang làm"}}
-		expectEmptyInbox(takeStep(apptest.Member, "Báo cáo tiến độ", report))
+		takeStep(apptest.Member, "Thực hiện nhiệm vụ", task.Accept{Ref: ref})
+		takeStep(apptest.Member, "Thực hiện nhiệm vụ", task.Report{Ref: ref, Message: task.Message{Step: "1", Text: "Đang làm"}})
 
 		r.DoTask(apptest.Member, task.Ask{Ref: ref, Message: task.Message{Step: "2", Text: "Có gồm đất công?"}})
 		expectEmptyInbox(takeStep(apptest.Secretary, "Xử lý nhiệm vụ", task.Answer{Ref: ref, Message: task.Message{Step: "3", Text: "Có"}}))
 
-		r.DoTask(apptest.Member, task.Submit{Ref: ref, Message: task.Message{Step: "4", Text: "Đã xong"}})
+		submit := task.Submit{Ref: ref, Message: task.Message{Step: "4", Text: "Đã xong"}}
+		expectEmptyInbox(takeStep(apptest.Member, "Thực hiện nhiệm vụ", submit))
 		expectEmptyInbox(takeStep(apptest.Secretary, "Xác nhận kết quả", task.Confirm{Ref: ref, Result: "4"}))
 	})
 }

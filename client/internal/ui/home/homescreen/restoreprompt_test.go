@@ -19,7 +19,8 @@ func TestRestorePrompt(t *testing.T) { // [E17]
 				apptest.Fetch(r, apptest.Secretary, protocol.MailInvitations.With(protocol.SendInvitations{ID: "first"}, "n"))
 
 				w := r.Open(apptest.Secretary)
-				w.ExpectText(i18n.T("restored.mail_title", 1), "23/11/2026")
+				w.Tap(i18n.T("restored.mail_title", 1)) // it is collapsed, so that it covers no row of the table
+				w.ExpectText("23/11/2026")
 				w.Tap(label)
 				w.ExpectNoText(label)
 

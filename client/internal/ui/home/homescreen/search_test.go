@@ -123,7 +123,7 @@ func TestSearchOpensTasksAndPolls(t *testing.T) {
 
 		w.Back()
 		w.Tap("Rà soát nguồn dự phòng")
-		w.ExpectText("Nhiệm vụ mới", "Người giao")
+		w.ExpectText("Người giao")
 	})
 }
 

@@ -64,7 +64,6 @@ func TestLateSubmissionWithAReturnedFileAndAnUpload(t *testing.T) {
 		r.Do(apptest.Reporter, meeting.Submit{Item: apptest.BudgetItem, Submission: "s", Hash: hash, Name: "Đề án.pdf"})
 		r.Do(apptest.Secretary,
 			meeting.ReturnSubmission{Item: apptest.BudgetItem, Submission: "s", Text: "Thiếu phụ lục về nguồn vốn"},
-			meeting.RemindSubmitter{Item: apptest.BudgetItem},
 		)
 
 		w := r.Open(apptest.Reporter)

@@ -39,9 +39,9 @@ func waitingColumns() []table.Column {
 		{Title: i18n.T("waiting.who"), Width: 150, Stretch: 1, Wraps: true},
 		{Title: i18n.T("waiting.unit"), Width: 110, Stretch: 1, WideOnly: true},
 		{Title: i18n.T("waiting.what"), Width: 200, Stretch: 5},
-		{Title: i18n.T("waiting.due"), Width: 136},
-		{Title: i18n.T("waiting.contact"), Width: 150, Stretch: 1},
-		{Title: i18n.T("waiting.phone"), Width: 116},
+		{Title: i18n.T("waiting.due"), Width: 132},
+		{Title: i18n.T("waiting.contact"), Width: 190},
+		{Title: i18n.T("waiting.phone"), Width: 140, Wraps: true},
 	}
 }
 
@@ -119,7 +119,7 @@ func waitingCells(rows []protocol.WaitingRow, today time.Time) []table.Cell {
 		what = i18n.JoinWithDots(what, o.MeetingTitle)
 	}
 
-	phone := r.Phone
+	phone := formatPhone(r.Phone)
 	if r.GetsNoSMS {
 		phone = i18n.Join("\n", phone, i18n.T("waiting.no_sms"))
 	}
@@ -128,14 +128,22 @@ func waitingCells(rows []protocol.WaitingRow, today time.Time) []table.Cell {
 	return []table.Cell{{Text: name}, {Text: r.Unit, Color: grey}, {Text: what}, dueCell(r, today), contactCell(r.Contact, today), {Text: phone}}
 }
 
+// formatPhone groups the digits of a mobile number, so that it is easy to dial. The spaces do not break.
+func formatPhone(number string) string {
+	if len(number) != 10 || number[0] != '0' {
+		return number
+	}
+	return number[:4] + "\u00a0" + number[4:7] + "\u00a0" + number[7:]
+}
+
 func dueCell(r protocol.WaitingRow, today time.Time) table.Cell {
 	due := r.Obligation.Due.Local()
 	cell := table.ChipCell(datefmt.DayAndMonth(due), widget.ChipNeutral)
 	switch {
 	case r.IsLate:
-		cell = table.ChipCell(lateText(due, today), widget.ChipNegative)
+		cell = table.ChipCell(i18n.T("waiting.late", daysLate(due, today)), widget.ChipNegative)
 	case datefmt.Date(due) == datefmt.Date(today):
-		cell.Text = i18n.T("task.today")
+		cell.Text = i18n.T("waiting.today")
 	case datefmt.Date(due) == datefmt.Date(today.AddDate(0, 0, 1)):
 		cell.Text = i18n.T("waiting.tomorrow")
 	}
@@ -304,7 +312,7 @@ func buildOutcome(env shell.Env, outcome owed.Outcome) fyne.CanvasObject {
 		if state.IsReached() {
 			reached++
 		} else if r.Phone != "" {
-			name += " (" + r.Phone + ")"
+			name += " (" + formatPhone(r.Phone) + ")"
 		}
 		namesByLabel[label] = append(namesByLabel[label], name)
 	}
