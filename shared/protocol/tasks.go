@@ -2,11 +2,12 @@ package protocol
 
 import "phonghop/shared/domain/task"
 
-// Endpoints for tasks and their files. See [Z7] to [Z9].
+// Endpoints for tasks and their files. See [Z7] to [Z9], and [Z15].
 const (
-	ExportTasks         Endpoint[None, File]         = "GET /v1/tasks{?meeting,finished,review,kind,format}"
-	GetTaskStats        Endpoint[None, TaskStats]    = "GET /v1/task-stats{?meeting,review,kind}"
+	ExportTasks         Endpoint[None, File]         = "GET /v1/tasks{?meeting,finished,review,kind,chairs,format}"
+	GetTaskStats        Endpoint[None, TaskStats]    = "GET /v1/task-stats{?meeting,review,kind,chairs}"
 	ListMeetingTasks    Endpoint[None, MeetingTasks] = "GET /v1/meeting-tasks{?meeting}"
+	GetGroupResults     Endpoint[None, File]         = "GET /v1/tasks/{task}/results"
 	GetTaskCalendar     Endpoint[None, TaskCalendar] = "GET /v1/task-calendar"
 	ReplaceTaskCalendar Endpoint[None, TaskCalendar] = "POST /v1/task-calendar"
 	DeleteTaskCalendar  Endpoint[None, None]         = "DELETE /v1/task-calendar"

@@ -28,6 +28,9 @@ type TaskQuery struct {
 	// of that kind. All meetings of one kind have the same participants.
 	ForPublicReview bool
 	MeetingKind     string
+	// Chairs adds to a public review the tasks that these people assigned outside any meeting. Only the parties know such a task, so
+	// it is added only for a person who may act as its assigner.
+	Chairs []roster.PersonID
 }
 
 // finishedTaskReviewPeriod is how long a finished task stays in the list of tasks whose progress is reviewed at
@@ -93,18 +96,31 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 	}
 
 	if query.ForPublicReview {
-		tasks = t.keepForPublicReview(ctx, tasks, query)
+		tasks = t.keepForPublicReview(ctx, person, tasks, query)
 	}
 
 	return tasks, err
 }
 
-// keepForPublicReview keeps the top-level tasks from unrestricted items that are open or were finished recently.
-func (t *Tasks) keepForPublicReview(ctx context.Context, tasks []task.Task, query TaskQuery) []task.Task {
+// keepForPublicReview keeps the top-level tasks that may be shown to all, and that are open, finished recently, or in an open group.
+func (t *Tasks) keepForPublicReview(ctx context.Context, person roster.PersonID, tasks []task.Task, query TaskQuery) []task.Task {
+	isOpenGroup := map[string]bool{}
+	for _, x := range tasks {
+		if x.Group != "" && !x.IsFinished() {
+			isOpenGroup[x.GroupKey()] = true
+		}
+	}
+
 	since := t.clock.Now().Add(-finishedTaskReviewPeriod)
-	return slices.DeleteFunc(tasks, func(candidate task.Task) bool {
-		old := candidate.IsFinished() && (candidate.State == task.Withdrawn || candidate.Since.Before(since))
-		return old || candidate.Parent != "" || !t.isUnrestrictedTaskSource(ctx, candidate.Source, query.MeetingKind)
+	return slices.DeleteFunc(tasks, func(x task.Task) bool {
+		isOld := x.IsFinished() && x.Since.Before(since) && !isOpenGroup[x.GroupKey()]
+		switch {
+		case isOld || x.State == task.Withdrawn || x.Parent != "":
+			return true
+		case x.Source.Meeting == "":
+			return !x.MayActAsAssigner(person) || !slices.Contains(query.Chairs, x.Assigner.Person)
+		}
+		return !t.isUnrestrictedTaskSource(ctx, x.Source, query.MeetingKind)
 	})
 }
 
@@ -143,10 +159,6 @@ func (t *Tasks) stateForTaskList(ctx context.Context, id string) meeting.State {
 
 // isUnrestrictedTaskSource reports whether a task comes from an unrestricted part of a meeting of this kind.
 func (t *Tasks) isUnrestrictedTaskSource(ctx context.Context, source task.Source, kind string) bool {
-	if source.Meeting == "" {
-		return false
-	}
-
 	s := t.stateForTaskList(ctx, source.Meeting)
 	if !s.Exists() || s.Kind != kind {
 		return false

@@ -48,6 +48,10 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 		{servertest.Guest, "", ""},
 		{servertest.Chair, "&review", "t-open"},
 		{servertest.Secretary, "&review", "t-open"},
+		{servertest.Chair, "&review&chairs=other," + servertest.Chair, "t-open t-own"},
+		{servertest.Chair, "&review&chairs=other", "t-open"},
+		{servertest.Secretary, "&review&chairs=" + servertest.Chair, "t-open"}, // she has not entered it
+		{servertest.Delegate, "&review&chairs=" + servertest.Chair, "t-open"},
 		{servertest.Secretary, "&review&kind=other", ""}, // tasks from a restricted item are not shown to a wider audience
 	} {
 		status, data := p.devices[c.who].readResponse("GET", "/v1/tasks?format=docx"+c.query, nil)

@@ -129,6 +129,14 @@ func (t Task) withParties(f func(Party) Party) Task {
 	return t
 }
 
+// Label names an assignee among others, which are usually units: a unit by its name, and a person as "unit (name)".
+func (p Party) Label() string {
+	if p.Unit == "" || p.Unit == p.Name {
+		return p.Name
+	}
+	return p.Unit + " (" + p.Name + ")"
+}
+
 // IsZero reports whether the party is unset.
 func (p Party) IsZero() bool { return p.Person == "" && p.Name == "" }
 

@@ -142,7 +142,7 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 		return id, err
 	}
 	if options.ReviewTasks {
-		svc.addTaskReviewIfNeeded(id, f.Kind)
+		svc.addTaskReviewIfNeeded(id)
 	}
 	if options.ItemsOnly {
 		return id, nil
@@ -198,9 +198,9 @@ func (svc *MeetingService) copySeats(meetingID string, plan seating.Plan, includ
 }
 
 // addTaskReviewIfNeeded ignores errors, because the editor offers the review for as long as it is not on the agenda.
-func (svc *MeetingService) addTaskReviewIfNeeded(meetingID, kind string) {
+func (svc *MeetingService) addTaskReviewIfNeeded(meetingID string) {
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		if found, err := session.Fetch(ctx, s, TasksToReview(kind)); err == nil && len(found.Stats) > 0 {
+		if found, err := session.Fetch(ctx, s, svc.TasksToReview(meetingID)); err == nil && len(found.Stats) > 0 {
 			svc.AddTaskReviewItem(meetingID, func(meeting.ItemID, error) {})
 		}
 	}, func(error) {})

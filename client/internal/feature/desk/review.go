@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"slices"
+	"strings"
 
 	"phonghop/client/internal/core/session"
 	"phonghop/shared/domain/meeting"
@@ -11,18 +13,30 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// TasksToReview returns the request for the counts of the tasks that a meeting of a kind may review openly.
-func TasksToReview(meetingKind string) protocol.Request[protocol.TaskStats] {
-	return protocol.GetTaskStats.At().Flag("review", true).Query("kind", meetingKind)
+// TasksToReview returns the request for the counts of the tasks that a meeting may review openly.
+func (svc *MeetingService) TasksToReview(meetingID string) protocol.Request[protocol.TaskStats] {
+	return forReviewAt(svc.device.SessionView().Meetings[meetingID], protocol.GetTaskStats.At())
+}
+
+// forReviewAt selects the tasks from meetings of m's kind, and those that its chairs assigned outside any meeting. See [Z8].
+func forReviewAt[Reply any](m meeting.State, request protocol.Request[Reply]) protocol.Request[Reply] {
+	var chairs []string
+	for id, p := range m.People {
+		if p.HasRole(meeting.Chair) {
+			chairs = append(chairs, string(id))
+		}
+	}
+	slices.Sort(chairs)
+	return request.Flag("review", true).Query("kind", m.Kind).Query("chairs", strings.Join(chairs, ","))
 }
 
 // AddTaskReviewItem adds an item at the start of the agenda for reviewing earlier tasks. It attaches a PDF that lists
-// the open tasks from earlier meetings of this meeting's kind, with their progress. A second call updates the PDF. The
+// the tasks of TasksToReview, with their progress. A second call updates the PDF. The
 // done callback is called once, on any goroutine; the PDF then appears among the uploads.
 func (svc *MeetingService) AddTaskReviewItem(meetingID string, done func(item meeting.ItemID, err error)) {
-	kind := svc.device.SessionView().Meetings[meetingID].Kind
+	request := forReviewAt(svc.device.SessionView().Meetings[meetingID], protocol.ExportTasks.At().Query("format", "pdf"))
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		list, err := session.Fetch(ctx, s, protocol.ExportTasks.At().Query("format", "pdf").Flag("review", true).Query("kind", kind))
+		list, err := session.Fetch(ctx, s, request)
 		if err != nil {
 			done("", err)
 			return

@@ -81,8 +81,6 @@ func (e taskRow) statusText() string {
 		return "Đã báo cáo hoàn thành, chờ xác nhận"
 	case e.isOverdue():
 		out = append(out, fmt.Sprintf("Quá hạn %d ngày làm việc", -e.daysLeft))
-	case e.State == task.Open:
-		out = append(out, "Chưa tiếp nhận")
 	default:
 		out = append(out, "Đang thực hiện")
 	}
@@ -94,12 +92,46 @@ func (e taskRow) statusText() string {
 	return strings.Join(out, "; ")
 }
 
-// partyName formats an assignee: a unit by its name, a person as "unit (name)".
-func partyName(p task.Party) string {
-	if p.Unit == "" || p.Unit == p.Name {
-		return p.Name
+// maxMissingNames keeps the row of a group within one page.
+const maxMissingNames = 30
+
+// documentRows returns the rows with their reports. A group has only its first row, which is the most urgent, with its progress.
+func (t TaskList) documentRows() (out []taskRow) {
+	all := t.rows()
+	progress := task.ProgressByGroup(t.All)
+	missing := map[string][]string{}
+	for _, e := range all {
+		if e.Group != "" && e.State != task.Submitted && !e.IsFinished() {
+			missing[e.GroupKey()] = append(missing[e.GroupKey()], e.Assignee.Label())
+		}
 	}
-	return p.Unit + " (" + p.Name + ")"
+
+	isListed := map[string]bool{}
+	for _, e := range all {
+		key := e.GroupKey()
+		switch {
+		case progress[key].Total == 0:
+			e.state += t.reportText(e.ID)
+		case isListed[key], e.State == task.Withdrawn, e.State == task.Submitted && len(missing[key]) > 0:
+			continue
+		default:
+			isListed[key] = true
+			e.Assignee = task.Party{Name: fmt.Sprintf("%d đơn vị, cá nhân", progress[key].Total)}
+			e.state += fmt.Sprintf(". %d/%d đã nộp.", progress[key].Done, progress[key].Total) + missingText(missing[key])
+		}
+		out = append(out, e)
+	}
+	return out
+}
+
+func missingText(names []string) string {
+	switch more := len(names) - maxMissingNames; {
+	case len(names) == 0:
+		return ""
+	case more > 0:
+		return fmt.Sprintf(" Chưa nộp: %s và %d nơi khác.", strings.Join(names[:maxMissingNames], "; "), more)
+	}
+	return " Chưa nộp: " + strings.Join(names, "; ") + "."
 }
 
 // summary states how many tasks are open, overdue and awaiting confirmation.
@@ -145,7 +177,7 @@ func (t TaskList) summary(all []taskRow) string {
 // Document returns the list in the Decree 30/2020 format.
 func (t TaskList) Document() decree30.Document {
 	day := t.Now.In(workday.VietnamTimeZone)
-	all := t.rows()
+	all := t.documentRows()
 	out := decree30.Document{
 		Title:    task.TaskReviewItemTitle,
 		Author:   t.Office.Room,
@@ -174,9 +206,9 @@ func (t TaskList) Document() decree30.Document {
 		list.Rows = append(list.Rows, []string{
 			strconv.Itoa(i + 1),
 			e.Description,
-			partyName(e.Assignee),
+			e.Assignee.Label(),
 			datefmt.Day(e.Due),
-			e.state + t.reportText(e.ID),
+			e.state,
 		})
 	}
 
@@ -232,7 +264,7 @@ func (t TaskList) XLSX(w io.Writer) error {
 	for i, e := range all {
 		var helpers []string
 		for _, p := range e.Helpers {
-			helpers = append(helpers, partyName(p))
+			helpers = append(helpers, p.Label())
 		}
 
 		due, _ := time.Parse(time.DateOnly, e.Due) // zero if the task has no deadline

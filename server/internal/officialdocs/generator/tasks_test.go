@@ -3,13 +3,16 @@ package generator
 import (
 	"bytes"
 	"os"
+	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/xuri/excelize/v2"
 
+	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
@@ -81,7 +84,7 @@ func TestTasksAsAWorkbook(t *testing.T) {
 		"1|Hoàn thiện phương án", "05/03/2027|Quá hạn 3 ngày làm việc|",
 		"2|Báo cáo tiến độ giải ngân|Lê Quốc Bình|Sở Tài chính||Nguyễn Văn Minh|10/02/2027|04/03/2027|Đã báo cáo hoàn thành, chờ xác nhận|Thông báo kết luận số 45/TB-VP",
 		"3|Xây dựng kế hoạch", "|Sở Nội vụ|", "|12/03/2027|Đang thực hiện; xin gia hạn đến 26/03/2027|",
-		"4|=Tham mưu văn bản", "||Chưa tiếp nhận|",
+		"4|=Tham mưu văn bản", "||Đang thực hiện|",
 		"5|Rà soát quỹ đất", "|Đã hoàn thành|", "6|Tổ chức", "|Không thực hiện nữa|",
 	} {
 		at := strings.Index(got, want)
@@ -128,5 +131,20 @@ func TestSubmittedTasksAreCountedAmongTheOpenOnes(t *testing.T) {
 	list.All = slices.DeleteFunc(list.All, func(x task.Task) bool { return x.State != task.Submitted })
 	if got := list.summary(list.rows()); !strings.Contains(got, "có 1 việc chưa kết thúc, trong đó 1 việc đã báo cáo") {
 		t.Error(got)
+	}
+}
+
+func TestGroupIsOneRowOfTheDocument(t *testing.T) {
+	list := sampleTasks()
+	list.All = nil
+	for i, state := range []task.State{task.Submitted, task.Confirmed, task.Open, task.Withdrawn, task.Accepted} {
+		name := "Thôn " + strconv.Itoa(i+1)
+		list.All = append(list.All, task.Task{ID: task.ID(name), Group: "g", Due: "2027-03-09", State: state, Assignee: task.Party{Name: name}})
+	}
+
+	body := list.Document().Body
+	want := [][]string{{"1", "", "4 đơn vị, cá nhân", "09/03/2027", "Quá hạn 1 ngày làm việc. 2/4 đã nộp. Chưa nộp: Thôn 3; Thôn 5."}}
+	if got := body[1].(decree30.Table).Rows; !reflect.DeepEqual(got, want) {
+		t.Errorf("%q, want %q", got, want)
 	}
 }

@@ -59,6 +59,8 @@ func (h *DocumentHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetChanges, h.serveChanges, httpx.Route{Summary: "List the changes since another version"})
 	httpx.Handle(r, protocol.GetPageImage, h.servePageImage, httpx.Route{Summary: "Get a page image", Produces: "image/*"})
 	httpx.Handle(r, protocol.GetPageTile, h.servePageTile, httpx.Route{Summary: "Get a tile of a page image", Produces: "image/*"})
+	httpx.Handle(r, protocol.GetGroupResults, h.serveGroupResults,
+		httpx.Route{Summary: "Download the results of a task with several assignees", Produces: "zip"})
 	httpx.Handle(r, protocol.GetTaskFile, h.serveDocumentFile, httpx.Route{Summary: "Download a task's file", Produces: "pdf"})
 	httpx.Handle(r, protocol.GetTaskFileInfo, h.serveDocumentInfo,
 		httpx.Route{Summary: "Get the pages, outline and signatures of a task's file"})

@@ -6,6 +6,7 @@ import (
 	"crypto/subtle"
 	"errors"
 	"strconv"
+	"strings"
 	"time"
 
 	"phonghop/server/internal/admission"
@@ -51,10 +52,20 @@ func (h *TaskHandler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "Get the deadline calendar", Public: true, Produces: "ics"})
 }
 
+const maxChairsInQuery = 50
+
 // parseTaskQuery reads the task query from the URL.
 func parseTaskQuery(r httpx.Request) engine.TaskQuery {
 	q := r.URL.Query()
+	var chairs []roster.PersonID
+	for id := range strings.SplitSeq(q.Get("chairs"), ",") {
+		if len(chairs) < maxChairsInQuery {
+			chairs = append(chairs, roster.PersonID(id))
+		}
+	}
+
 	return engine.TaskQuery{
+		Chairs:          chairs,
 		MeetingID:       q.Get("meeting"),
 		IncludeFinished: q.Has("finished"),
 		ForPublicReview: q.Has("review"),
@@ -93,6 +104,8 @@ func (h *TaskHandler) listMeetingTasks(r httpx.Request) (protocol.MeetingTasks, 
 				Due:         t.Due,
 				State:       t.State,
 				Source:      t.Source,
+				Group:       t.Group,
+				Repeat:      t.Repeat,
 				AssignedAt:  t.AssignedAt,
 				Since:       t.Since,
 				Result:      task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind}, // for task.EnterResult

@@ -7,7 +7,6 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
-	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -23,29 +22,29 @@ import (
 type taskReviewControl struct {
 	editor         *Editor
 	statsFetched   bool   // the tasks were fetched during the current connection
-	meetingKind    string // meeting kind of the last request; a meeting reviews the tasks of its own kind
+	query          string // of the last request; it has the meeting's kind and chairs
 	openTaskCount  int
 	requestPending bool // the list is being fetched
 }
 
-// fetchIfNeeded fetches the number of open tasks. It fetches again only after a reconnection or when the kind of the
-// meeting changes.
+// fetchIfNeeded fetches the number of open tasks. It fetches again only after a reconnection or when the meeting's kind
+// or chairs change.
 func (r *taskReviewControl) fetchIfNeeded() {
 	h := r.editor.host
 	v := r.editor.Meeting.View
 	live := v.Status.ConnState == session.ConnLive
 
-	kind := v.Form.Kind
-	isUpToDate := r.statsFetched && r.meetingKind == kind
+	request := r.editor.env.MeetingAdmin.TasksToReview(r.editor.Meeting.ID)
+	isUpToDate := r.statsFetched && r.query == request.Path
 	if !live || isUpToDate || !r.isAvailable() {
 		r.statsFetched = r.statsFetched && live
 		return
 	}
 
 	r.statsFetched = true
-	r.meetingKind = kind
-	pane.Fetch(h, desk.TasksToReview(kind), func(all protocol.TaskStats, err error) {
-		if err != nil || kind != r.meetingKind {
+	r.query = request.Path
+	pane.Fetch(h, request, func(all protocol.TaskStats, err error) {
+		if err != nil || request.Path != r.query {
 			return
 		}
 		r.openTaskCount = 0
