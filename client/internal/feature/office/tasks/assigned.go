@@ -47,7 +47,12 @@ type TaskGroup struct {
 // AssignedTasks returns the tasks that the user assigned, including on behalf of others. Groups with the most late
 // tasks come first.
 func (svc *Service) AssignedTasks(query AssignedTaskQuery) []TaskGroup {
-	rows := slices.DeleteFunc(slices.Clone(svc.Board().AssignedByUser), func(r TaskRow) bool {
+	rows := slices.Clone(text.FilterByName(svc.Board().AssignedByUser, query.Search, searchText))
+	if query.GroupBy != ByUnit {
+		rows = JoinGroups(rows)
+	}
+
+	rows = slices.DeleteFunc(rows, func(r TaskRow) bool {
 		switch query.Status {
 		case FilterLate:
 			return !r.Overdue
@@ -59,7 +64,6 @@ func (svc *Service) AssignedTasks(query AssignedTaskQuery) []TaskGroup {
 		return r.IsFinished()
 	})
 
-	rows = text.FilterByName(rows, query.Search, searchText)
 	titles := map[string]string{}
 	for _, m := range svc.device.SessionView().List.Meetings {
 		titles[m.ID] = m.Title
@@ -98,9 +102,10 @@ func (b Board) Find(query string) []TaskRow {
 	found := text.FilterByName(slices.Concat(b.AssignedToUser, b.AssignedByUser), query, searchText)
 	q, _ := text.ParseQuery(query)
 	if !q.HasQuotation() {
-		return found
+		return JoinGroups(found)
 	}
-	return slices.DeleteFunc(found, func(r TaskRow) bool { return !q.UpTo(text.WordsFit).Matches(text.SearchableForms(searchText(r))) })
+	lacksPhrase := func(r TaskRow) bool { return !q.UpTo(text.WordsFit).Matches(text.SearchableForms(searchText(r))) }
+	return JoinGroups(slices.DeleteFunc(found, lacksPhrase))
 }
 
 func searchText(r TaskRow) string {

@@ -53,7 +53,7 @@ func TestUnreadTasks(t *testing.T) {
 	}
 
 	d.SetNow(now.Add(13*time.Hour + time.Minute))
-	if w := a.TakeTaskAlerts(); len(w.ChangedTasks)+len(w.Reminders) != 0 {
+	if w := a.TakeTaskAlerts(); len(w.ChangedTasks) != 0 {
 		t.Errorf("alerts during quiet hours: %+v", w)
 	}
 

@@ -213,7 +213,7 @@ func (svc *Service) reviseTask(draft TaskDraft) error {
 		}
 	}
 
-	if draft.Assignee != old.Assignee.Person {
+	if draft.Assignee != "" && draft.Assignee != old.Assignee.Person {
 		if err := svc.device.SubmitTask(task.Reassign{Ref: ref, Step: NewStepID(), To: task.Party{Person: draft.Assignee}}); err != nil {
 			return err
 		}

@@ -50,7 +50,7 @@ func personName(v session.View, t task.Task, person meeting.PersonID) string {
 	}
 
 	for _, p := range append([]task.Party{t.Assigner, t.Assignee}, t.Helpers...) {
-		if p.Person == person {
+		if p.Person == person && person != "" {
 			return p.Name
 		}
 	}

@@ -32,6 +32,8 @@ func (svc *Service) MeetingTasks(meetingID string) (rows []TaskRow, isLoaded boo
 	}
 
 	s := svc.newTaskRowContext()
+	s.progress = task.ProgressByGroup(slices.Concat(others, s.view.Tasks.All()))
+	s.series = task.LatestOfSeries(others)
 	for _, t := range others {
 		rows = append(rows, s.buildReadOnlyRow(t))
 	}
@@ -128,6 +130,8 @@ func (s taskRowContext) buildReadOnlyRow(t task.Task) TaskRow {
 		NeedsRevision:    r.NeedsRevision,
 		CanEnterResult:   r.CanEnterResult,
 		IsReadOnly:       true,
+		IsRepeating:      r.IsRepeating,
+		Progress:         r.Progress,
 	}
 }
 

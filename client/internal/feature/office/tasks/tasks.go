@@ -46,6 +46,12 @@ type TaskRow struct {
 	CanEnterResult bool
 	// IsReadOnly is true for a row of MeetingTasks.
 	IsReadOnly bool
+	// IsRepeating is true if the task belongs to a series that has not been stopped.
+	IsRepeating bool
+	// Progress is that of the task's group, as far as the user sees it. IsGroup is true if the row stands for the whole group; see
+	// JoinGroups.
+	Progress task.Progress
+	IsGroup  bool
 }
 
 // Board lists the user's own tasks and those they assigned. Tasks that need the user's action come first, then open
@@ -190,6 +196,8 @@ type taskRowContext struct {
 	hasUnsentCommand map[task.ID]bool
 	subtasks         map[task.ID][]task.ID // by parent task
 	isSeen           func(task.Task) bool
+	progress         map[string]task.Progress // by task.Task.GroupKey
+	series           map[task.ID]task.Task    // see task.LatestOfSeries
 }
 
 func (svc *Service) newTaskRowContext() taskRowContext {
@@ -204,7 +212,10 @@ func (svc *Service) newTaskRowContext() taskRowContext {
 		isSeen:           svc.seenTasks.newSeenPredicate(svc.device.CurrentLogin(), v, now),
 	}
 
-	for _, x := range v.Tasks.All() {
+	all := v.Tasks.All()
+	s.progress = task.ProgressByGroup(all)
+	s.series = task.LatestOfSeries(all)
+	for _, x := range all {
 		if x.Parent != "" {
 			s.subtasks[x.Parent] = append(s.subtasks[x.Parent], x.ID)
 		}
@@ -227,6 +238,8 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 		IsApprover:       t.MayActAsAssigner(me),
 		HasUnsentCommand: s.hasUnsentCommand[t.ID],
 		HasUnseenChange:  !s.isSeen(t),
+		IsRepeating:      s.series[t.Repeat.Series].ID != "",
+		Progress:         s.progress[t.GroupKey()],
 	}
 
 	r.NeedsRevision = isOutdated(s.view, t)
@@ -241,8 +254,7 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	asked := !t.Question.IsZero() || !t.Extension.IsZero() || !t.Reassignment.IsZero()
 	awaitsApprover := t.State == task.Submitted || asked || r.NeedsRevision || !t.Assignee.RemovedAt.IsZero()
 	mustDecide := r.IsApprover && awaitsApprover
-	mustRespond := r.IsAssignee && t.State == task.Open
-	r.NeedsAction = mustDecide || mustRespond || r.CanTakeOver
+	r.NeedsAction = mustDecide || r.CanTakeOver
 
 	if left, due := task.WorkdaysLeft(t, s.workdays, s.today); due {
 		r.DaysFromDeadline = max(left, -left)
@@ -313,10 +325,13 @@ type TaskDraft struct {
 	Description string
 	DueDate     string // formatted as 2006-01-02, or "" for none
 	Assignee    meeting.PersonID
-	Helpers     []meeting.PersonID
-	Assigner    meeting.PersonID
-	Source      task.Source
-	Parent      task.ID // set for a subtask
+	// Assignees, unless it is empty, is used instead of Assignee for a new task. Several form a group, which has no Helpers.
+	Assignees []task.Party
+	Every     task.Interval
+	Helpers   []meeting.PersonID
+	Assigner  meeting.PersonID
+	Source    task.Source
+	Parent    task.ID // set for a subtask
 	// Revises is the task that came from an earlier wording of this sentence, or "". AssignTask then updates that task.
 	Revises task.ID
 	// Replaces names the description that the revised task had when the draft was made.
@@ -338,26 +353,38 @@ func presidingChair(m meeting.State) meeting.PersonID {
 	return ""
 }
 
-// AssignTask assigns a new task, or updates the one that the draft revises. It returns the task's ID.
+// AssignTask assigns a new task, or updates the one that the draft revises. It returns the ID of the task, or of one in its group.
 func (svc *Service) AssignTask(draft TaskDraft) (id task.ID, err error) {
 	if draft.Revises != "" {
 		return draft.Revises, svc.reviseTask(draft)
 	}
 
-	id = task.ID(uuid.NewString())
 	c := task.Assign{
-		Ref:         task.Ref{Task: id},
 		Description: draft.Description,
 		Due:         draft.DueDate,
-		Assignee:    task.Party{Person: draft.Assignee},
 		Assigner:    task.Party{Person: draft.Assigner},
 		Source:      draft.Source,
 		Parent:      draft.Parent,
 		Helpers:     Parties(draft.Helpers),
 		IssuedAt:    svc.now(),
+		Every:       draft.Every,
 	}
 
-	return id, svc.device.SubmitTask(c)
+	assignees := DistinctParties(draft.Assignees)
+	if len(assignees) == 0 {
+		assignees = []task.Party{{Person: draft.Assignee}}
+	} else if len(assignees) > 1 {
+		c.Group = task.ID(uuid.NewString())
+		c.Helpers = nil
+	}
+
+	for _, c.Assignee = range assignees {
+		c.Task = task.ID(uuid.NewString())
+		if err := svc.device.SubmitTask(c); err != nil {
+			return "", err
+		}
+	}
+	return c.Task, nil
 }
 
 // now returns the estimated server time.

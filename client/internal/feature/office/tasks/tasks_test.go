@@ -69,7 +69,7 @@ func TestBoardSortsByUrgency(t *testing.T) {
 		}
 		return out
 	}
-	if got := order(b.AssignedToUser); got != "new late soon holidays someday done " {
+	if got := order(b.AssignedToUser); got != "late soon holidays new someday done " {
 		t.Errorf("mine: %s", got)
 	}
 	if got := order(b.AssignedByUser); got != "judge asks theirs " {
@@ -84,9 +84,9 @@ func TestBoardSortsByUrgency(t *testing.T) {
 		late bool
 		days int
 	}{
-		{b.AssignedToUser[1], true, 2},
-		{b.AssignedToUser[2], false, 1},
-		{b.AssignedToUser[3], false, 5},
+		{b.AssignedToUser[0], true, 2},
+		{b.AssignedToUser[1], false, 1},
+		{b.AssignedToUser[2], false, 5},
 		{b.AssignedToUser[4], false, 0},
 		{b.AssignedByUser[0], false, 6},
 	} {

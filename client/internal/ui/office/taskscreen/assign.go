@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"fyne.io/fyne/v2"
 
@@ -20,6 +21,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 )
 
@@ -54,12 +56,14 @@ type assignTaskForm struct {
 	}
 	scroll           *widget.Scroll
 	detailsComponent *pane.Component
+	otherNames       *input.TextField // of assignees without an account; nil until the user asks for several assignees
 }
 
 // assignDetails is the model of the section with the people and the due date.
 type assignDetails struct {
-	draft      tasks.TaskDraft
-	candidates tasks.AssignOptions
+	draft        tasks.TaskDraft
+	candidates   tasks.AssignOptions
+	isForSeveral bool // draft.Assignees is used instead of draft.Assignee
 }
 
 func (v *assignTaskForm) Title() string {
@@ -158,7 +162,8 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 // parseDescription fills in the assignee, helpers and due date from the text, unless the user has chosen them.
 func (v *assignTaskForm) parseDescription() {
 	lead, helpers, due := v.Tasks.ParseTaskSentence(v.Field.Text(), v.initialDraft.Source)
-	if v.initialDraft.Assignee != "" && (lead == "" || lead == v.initialParse.lead) {
+	keepsAssignee := v.initialDraft.Assignee != "" || v.initialDraft.Revises != ""
+	if keepsAssignee && (lead == "" || lead == v.initialParse.lead) {
 		if lead == "" || slices.Equal(helpers, v.initialParse.helpers) {
 			helpers = slices.Clone(v.initialDraft.Helpers)
 		}
@@ -198,8 +203,8 @@ func (v *assignTaskForm) refreshDetails() {
 	}
 }
 
-// buildDetails builds the fields for the assignee, helpers, due date and assigner.
-func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
+// leadFields builds the fields for one assignee and their helpers.
+func (v *assignTaskForm) leadFields() []fyne.CanvasObject {
 	d := &v.details.draft
 	people := recentFirst(v.details.candidates)
 	choose := func(id meeting.PersonID) {
@@ -209,26 +214,75 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 		v.Shell.Redraw()
 	}
 
-	objects := []fyne.CanvasObject{personField("task.lead", people, d.Assignee, choose)}
-	if d.Assignee == "" && len(v.details.candidates.RecentAssignees) > 0 { // shortcuts that save opening the menu
-		recent := widget.NewWrappingRow(theme.Gap)
+	lead := personField("task.lead", people, d.Assignee, choose)
+	shortcuts := widget.NewWrappingRow(theme.Gap) // they save opening the menu
+	if name := v.keptAssigneeName(); name != "" {
+		lead.Placeholder = name
+	} else if d.Assignee == "" {
 		for _, p := range v.details.candidates.RecentAssignees {
-			recent.Add(widget.NewButton(p.Name, widget.ButtonTinted, func() { choose(p.ID) }).WithIcon(icons.User))
+			shortcuts.Add(widget.NewButton(p.Name, widget.ButtonTinted, func() { choose(p.ID) }).WithIcon(icons.User))
 		}
-		objects = append(objects, recent)
+	}
+	if d.Revises == "" && d.Parent == "" {
+		shortcuts.Add(widget.NewButton(i18n.T("task.several"), widget.ButtonTinted, v.chooseSeveral).WithIcon(icons.Users))
 	}
 
-	objects = append(objects, helpersField(people, d.Assignee, d.Helpers, func(helpers []meeting.PersonID) {
+	objects := []fyne.CanvasObject{lead}
+	if len(shortcuts.Objects) > 0 {
+		objects = append(objects, shortcuts)
+	}
+	return append(objects, helpersField(people, d.Assignee, d.Helpers, func(helpers []meeting.PersonID) {
 		d.Helpers = helpers
 		v.fieldsSetByUser.lead = true
 		v.Shell.Redraw()
-	}), dueDateField(v.Env, d.DueDate, d.Source.Conclusion > 0, func(due string) {
+	}))
+}
+
+// keptAssigneeName returns the name of the revised task's assignee if that has no account, and otherwise "".
+func (v *assignTaskForm) keptAssigneeName() string {
+	if v.initialDraft.Revises == "" || v.initialDraft.Assignee != "" {
+		return ""
+	}
+	old, _ := v.Tasks.Task(v.initialDraft.Revises)
+	return old.Assignee.Name
+}
+
+// intervals lists the choices of the field "Lặp lại".
+var intervals = []task.Interval{"", task.Weekly, task.Monthly, task.Quarterly}
+
+func intervalLabels() []string {
+	return []string{i18n.T("task.repeat.never"), i18n.T("task.repeat.week"), i18n.T("task.repeat.month"), i18n.T("task.repeat.quarter")}
+}
+
+// buildDetails builds the fields for the assignees, helpers, due date, repetition and assigner.
+func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
+	d := &v.details.draft
+	var objects []fyne.CanvasObject
+	if v.details.isForSeveral {
+		objects = v.severalFields()
+	} else {
+		objects = v.leadFields()
+	}
+
+	objects = append(objects, dueDateField(v.Env, d.DueDate, d.Source.Conclusion > 0, func(due string) {
 		d.DueDate = due
 		v.fieldsSetByUser.due = true
 		v.Shell.Redraw()
 	}))
+
+	if d.Revises == "" && d.Parent == "" {
+		options := input.MenuLabels(intervalLabels()...)
+		objects = append(objects, input.NewDropDown(i18n.T("task.repeat"), options, slices.Index(intervals, d.Every), func(i int) {
+			d.Every = intervals[i]
+			v.Shell.Redraw()
+		}))
+	}
+	if d.Every != "" {
+		objects = append(objects, widget.NewText(i18n.T("task.repeat.help"), widget.StyleSecondary))
+	}
+
 	if len(v.details.candidates.ChairsUserMayAssignFor) > 0 && d.Revises == "" {
-		objects = append(objects, v.assignerField())
+		objects = append(objects, assignerField(v.Env, v.details.candidates, &d.Assigner))
 	}
 
 	if d.Source.Conclusion > 0 {
@@ -240,32 +294,53 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 	return widget.Column(theme.Gap, objects...)
 }
 
-// assignerField lets a secretary choose on whose behalf the task is assigned.
-func (v *assignTaskForm) assignerField() fyne.CanvasObject {
-	me := v.Agenda.Meetings().Me
-	people := v.details.candidates.ChairsUserMayAssignFor
-	if v.details.candidates.CanAssignInOwnName {
+// assignerField lets a secretary choose on whose behalf a task is assigned. It stores "" in assigner for the user.
+func assignerField(env shell.Env, options tasks.AssignOptions, assigner *meeting.PersonID) fyne.CanvasObject {
+	me := env.Agenda.Meetings().Me
+	people := options.ChairsUserMayAssignFor
+	if options.CanAssignInOwnName {
 		people = append([]device.PersonRow{me}, people...)
 	}
 
-	return personField("task.giver", people, cmp.Or(v.details.draft.Assigner, me.ID), func(id meeting.PersonID) {
-		v.details.draft.Assigner = id
+	return personField("task.giver", people, cmp.Or(*assigner, me.ID), func(id meeting.PersonID) {
+		*assigner = id
 		if id == me.ID {
-			v.details.draft.Assigner = ""
+			*assigner = ""
 		}
-		v.Shell.Redraw()
+		env.Shell.Redraw()
 	})
 }
 
+// missingInput returns the message for the first field that a draft lacks, or "".
+func (v *assignTaskForm) missingInput(draft tasks.TaskDraft) string {
+	isTooLong := func(p task.Party) bool { return p.UnitID == "" && utf8.RuneCountInString(p.Name) > roster.MaxName }
+	switch {
+	case draft.Assignee == "" && len(draft.Assignees) == 0 && v.keptAssigneeName() == "":
+		return i18n.T("task.choose_lead")
+	case slices.ContainsFunc(draft.Assignees, isTooLong):
+		return i18n.Join(": ", i18n.T("task.other_names"), i18n.Refusal("too_long"))
+	case draft.Every != "" && draft.DueDate == "":
+		return i18n.T("task.repeat.needs_due")
+	}
+	return ""
+}
+
 func (v *assignTaskForm) submit() {
-	if v.details.draft.Assignee == "" && strings.TrimSpace(v.Field.Text()) != "" {
-		v.Shell.ShowToast(i18n.T("task.choose_lead"))
+	draft := v.details.draft
+	if v.details.isForSeveral {
+		draft.Assignee = ""
+		draft.Helpers = nil
+		draft.Assignees = tasks.DistinctParties(slices.Concat(draft.Assignees, namedParties(v.otherNames.Text())))
+	}
+
+	if why := v.missingInput(draft); why != "" && strings.TrimSpace(v.Field.Text()) != "" {
+		v.Shell.ShowToast(why)
 		return
 	}
 
 	if !v.SubmitText(task.MaxText, func(text string) error {
-		v.details.draft.Description = text
-		_, err := v.Tasks.AssignTask(v.details.draft)
+		draft.Description = text
+		_, err := v.Tasks.AssignTask(draft)
 		return err
 	}) {
 		v.scroll.Refresh()
@@ -274,15 +349,15 @@ func (v *assignTaskForm) submit() {
 
 	v.Draft.Discard()
 	v.Shell.Pop()
-	if v.details.draft.Revises != "" {
-		v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.sent")
-		return
+	status := v.Agenda.Meetings().Status
+	switch {
+	case draft.Revises != "":
+		v.Shell.ShowSent(status, "task.sent")
+	case len(draft.Assignees) > 1:
+		v.Shell.ShowSent(status, "task.given_to", i18n.T("task.group.size", len(draft.Assignees)))
+	case len(draft.Assignees) == 1:
+		v.Shell.ShowSent(status, "task.given_to", v.Tasks.PartyOf(draft.Assignees[0]).Name)
+	default:
+		v.Shell.ShowSent(status, "task.given_to", v.Tasks.PartyOf(task.Party{Person: draft.Assignee}).Name)
 	}
-
-	assignee := ""
-	if at := indexOfPerson(v.details.candidates.People, v.details.draft.Assignee); at >= 0 {
-		assignee = v.details.candidates.People[at].Name
-	}
-
-	v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.given_to", assignee)
 }

@@ -129,7 +129,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 						v.showCommandResult(env.Device.SubmitTask(task.Reassign{
 							Ref:  task.Ref{Task: v.id},
 							Step: tasks.NewStepID(),
-							To:   task.Party{Person: w.To.Person},
+							To:   w.To,
 						}))
 					},
 				},
@@ -178,8 +178,14 @@ func (v *taskPage) buttonsAndMenu(decision []taskAction) (buttons []fyne.CanvasO
 		return taskButtons(true, enter).Objects, nil
 	case r.IsReadOnly:
 		return nil, nil
+	case r.CanEnterResult && r.Assignee.Person == "" && r.State != task.Submitted: // nobody would read a message
+		actions = []taskAction{enter}
 	case r.CanEnterResult:
 		more = append([]taskAction{enter}, more...)
+	}
+
+	if r := v.data.Row; r.IsRepeating && r.IsApprover {
+		more = append(more, taskAction{"task.repeat.stop", icons.RefreshCw, func() { v.confirmStop([]tasks.TaskRow{r}) }})
 	}
 
 	if len(decision) > 0 {
@@ -242,9 +248,9 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 		return []taskAction{confirm, report}, assignerActions
 	case r.IsAssignee && r.State == task.Open:
 		return []taskAction{
+			{"task.do.hand_in", icons.Check, v.newFormOpenHandler(submitResultAction)},
 			{"task.do.accept", icons.Check, func() { v.showCommandResult(env.Device.SubmitTask(task.Accept{Ref: task.Ref{Task: v.id}})) }},
-			ask,
-		}, assigneeActions
+		}, append(assigneeActions, report, ask)
 	case r.IsAssignee && r.State == task.Submitted:
 		return []taskAction{report}, nil
 	case r.IsAssignee:

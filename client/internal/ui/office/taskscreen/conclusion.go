@@ -105,7 +105,7 @@ func conclusionTaskCards(env shell.Env, set tasksFromConclusion) (out []fyne.Can
 		out = append(out, widget.NewCard(data, func() { openAssignTaskForm(env, w) }))
 	}
 
-	for _, r := range set.AssignedTasks {
+	for _, r := range tasks.JoinGroups(set.AssignedTasks) {
 		out = append(out, TaskCard(env, r))
 	}
 

@@ -30,7 +30,7 @@ func indexOfPerson(people []device.PersonRow, id meeting.PersonID) int {
 }
 
 // personField selects one of people. selected may be empty.
-func personField(labelKey string, people []device.PersonRow, selected meeting.PersonID, onPicked func(meeting.PersonID)) fyne.CanvasObject {
+func personField(labelKey string, people []device.PersonRow, selected meeting.PersonID, onPicked func(meeting.PersonID)) *input.DropDown {
 	field := input.NewDropDown(
 		i18n.T(labelKey),
 		display.PersonOptions(people),

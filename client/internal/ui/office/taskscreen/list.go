@@ -10,7 +10,6 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/office/tasks"
-	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
@@ -50,11 +49,15 @@ type tasksPage struct {
 }
 
 func newTasksPage(env shell.Env) *tasksPage {
-	return &tasksPage{
-		Env:      env,
-		scroll:   pane.NewScroll(),
-		register: env.Shell.NewRegister(i18n.T("place.tasks"), func(id string) { env.Shell.Go(route.Task{ID: task.ID(id)}) }),
-	}
+	v := &tasksPage{Env: env, scroll: pane.NewScroll()}
+	v.register = env.Shell.NewRegister(i18n.T("place.tasks"), func(id string) {
+		for _, r := range v.listedTasks() {
+			if r.ID == task.ID(id) {
+				env.Shell.Go(routeOf(r))
+			}
+		}
+	})
+	return v
 }
 
 type tasksModel struct {
@@ -155,6 +158,7 @@ func (v *tasksPage) header() widget.PageHeader {
 	if v.canAssign {
 		assign := widget.NewButton(i18n.T("task.give"), widget.ButtonFilled, func() { openAssignTaskForm(v.Env, tasks.TaskDraft{}) })
 		h.Actions = append(h.Actions, assign.WithIcon(icons.Plus))
+		h.Menu = pasteMenu(v.Env)
 	}
 
 	addToMenu(icons.Calendar, "task.calendar", func() pane.View { return newTaskCalendar(v.Env) })
@@ -186,7 +190,7 @@ func (v *tasksPage) emptyState() fyne.CanvasObject {
 // buildTaskGroups groups the tasks by urgency.
 func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 	var waiting, updated, late, soon, going, finished []tasks.TaskRow
-	for _, r := range slices.Concat(v.board.AssignedToUser, v.board.AssignedByUser) {
+	for _, r := range slices.Concat(v.board.AssignedToUser, tasks.JoinGroups(v.board.AssignedByUser)) {
 		isOnlyApprover := r.IsApprover && !r.IsAssignee
 		switch {
 		case r.NeedsAction:
@@ -248,19 +252,21 @@ func taskTitle(t task.Task) string {
 // TaskCard builds the list card of a task: title, person, due date and status.
 func TaskCard(env shell.Env, r tasks.TaskRow) fyne.CanvasObject {
 	who := i18n.T("task.from", r.Assigner.Name)
-	if r.IsApprover && !r.IsAssignee {
+	if r.IsGroup {
+		who = progressLabel(r)
+	} else if r.IsApprover && !r.IsAssignee {
 		who = i18n.T("task.by", r.Assignee.Name)
 	}
 
 	data := widget.CardData{
 		Badge:       taskIcon(r),
 		Title:       taskTitle(r.Task),
-		Subtitle:    display.JoinWithDots(who, dueDateLabel(r)),
+		Subtitle:    display.JoinWithDots(who, dueDateLabel(r), repeatLabel(r)),
 		Chips:       taskChips(r),
 		ShowChevron: true,
 	}
 
-	return widget.NewCard(data, func() { env.Shell.Go(route.Task{ID: r.ID}) })
+	return widget.NewCard(data, func() { env.Shell.Go(routeOf(r)) })
 }
 
 func taskIcon(r tasks.TaskRow) widget.Badge {
@@ -319,10 +325,6 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 		add(i18n.T("task.withdrawn"), widget.ChipNeutral, icons.X)
 	case r.State == task.Submitted:
 		add(i18n.T("task.handed_in"), waiting, icons.Send)
-	case r.State == task.Open && r.IsAssignee:
-		add(i18n.T("task.open"), waiting, icons.Bell)
-	case r.State == task.Open:
-		add(i18n.T("task.not_accepted"), widget.ChipNeutral, icons.Clock)
 	}
 
 	addDeadlineChip(r, add)
@@ -360,6 +362,8 @@ func pendingRequests(r tasks.TaskRow) (out []requestAwaitingDecision) {
 
 func addDeadlineChip(r tasks.TaskRow, add func(text string, kind widget.ChipKind, icon icons.Name)) {
 	switch {
+	case r.Overdue && r.IsGroup: // its tasks may have different deadlines
+		add(i18n.T("task.late"), widget.ChipNegative, icons.TriangleAlert)
 	case r.Overdue:
 		add(i18n.N("task.days_late", r.DaysFromDeadline), widget.ChipNegative, icons.TriangleAlert)
 	case r.Due == "" || r.IsFinished() || r.State == task.Submitted: // no deadline is running

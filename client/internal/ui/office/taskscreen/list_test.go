@@ -92,7 +92,7 @@ func TestAssignedTasksAreFoundByTextAndStatusAndGroupedByUnit(t *testing.T) {
 	})
 }
 
-// A change produces one toast and one system notification, and so do the reminders of a morning.
+// A change produces one toast and one system notification. A passing deadline produces none on the device.
 func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		r.PublishWithoutDocuments()
@@ -108,7 +108,7 @@ func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 		skipToNextDay(r)
 		skipToNextDay(r) // 24 November is a holiday
 		r.Wait(time.Minute)
-		if want := []string{i18n.T("task.arrived", newTask), i18n.N("task.morning", 2)}; !slices.Equal(notified, want) {
+		if want := []string{i18n.T("task.arrived", newTask)}; !slices.Equal(notified, want) {
 			r.T.Errorf("notifications: %q, want %q", notified, want)
 		}
 	})

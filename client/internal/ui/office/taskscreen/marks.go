@@ -72,6 +72,7 @@ func (s *SentenceMarks) Marks(item meeting.ItemID, text string) (out []textedit.
 		return button
 	}
 
+	groupHasChip := map[string]bool{}
 	for _, m := range c.Marks {
 		_, isBeingTyped := s.typed[m.Task.ID]
 		mark := textedit.Mark{From: m.Sentence.From, To: m.Sentence.To, IsWarning: m.IsOutdated() && !c.IsIssued && !isBeingTyped}
@@ -86,8 +87,12 @@ func (s *SentenceMarks) Marks(item meeting.ItemID, text string) (out []textedit.
 			key.icon = icons.TriangleAlert
 			key.kind = widget.ChipWaiting
 			mark.Chip = chip(key, func() { s.ask(m) })
-		case m.IsGone:
+		case m.IsGone, groupHasChip[m.Task.GroupKey()]:
 			continue
+		case m.Task.Group != "":
+			groupHasChip[m.Task.GroupKey()] = true
+			key.label = i18n.T("task.group.units")
+			mark.Chip = chip(key, func() { s.env.Shell.Go(route.TaskGroup{Task: m.Task.ID}) })
 		default:
 			mark.Chip = chip(key, func() { s.env.Shell.Go(route.Task{ID: m.Task.ID}) })
 		}

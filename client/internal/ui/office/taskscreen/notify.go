@@ -50,7 +50,7 @@ func lastStepText(t task.Task) string {
 	}
 
 	text := i18n.T(cmp.Or(historyStyleByEventKind[step.Kind].word, "task.updated"))
-	if step.By == t.Assignee.Person {
+	if step.By != "" && step.By == t.Assignee.Person {
 		return i18n.JoinWithDots(t.Assignee.Name, text)
 	}
 

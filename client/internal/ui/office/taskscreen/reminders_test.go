@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 )
@@ -19,17 +20,14 @@ func TestReminderPresetsMatchDescriptions(t *testing.T) {
 		Assignee:   task.Party{Person: "assignee"},
 	}
 
-	mornings := task.NewReminderSchedule(workday.Calendar{}, 7*time.Hour, due)
 	for _, r := range reminderPresets {
 		x.Rules = r.rules
 		reported := "" // each day from two weeks before to five days after the due date
 		for day := -14; day <= 5; day++ {
 			now := due.AddDate(0, 0, day)
 			caption := "."
-			for _, one := range task.Reminders(x, task.DefaultReminderRules, mornings, now.AddDate(0, 0, -1), now) {
-				if one.To == x.Assignee.Person {
-					caption = "x"
-				}
+			if obligation.NewSchedule(workday.Calendar{}, now).Reminds(obligation.OfTask(x)[0], now.AddDate(0, 0, -1)) {
+				caption = "x"
 			}
 			reported += caption
 		}

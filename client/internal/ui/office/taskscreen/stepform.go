@@ -29,6 +29,7 @@ type taskFormAction struct {
 	initialComment      string
 	needsDate           bool
 	needsPerson         bool
+	offersStop          bool // the user chooses whether the task's series ends too
 	send                func(f *taskForm) error
 	// sendWithFiles is used instead of send for actions that accept attachments.
 	sendWithFiles func(text string, files []task.File) error
@@ -78,8 +79,17 @@ func returnResultAction(v *taskPage) taskFormAction {
 }
 
 func withdrawTaskAction(v *taskPage) taskFormAction {
+	rows := []tasks.TaskRow{v.data.Row}
+	if v.data.Row.IsRepeating {
+		return withdrawAction(v.Env, rows, rows)
+	}
+	return withdrawAction(v.Env, rows, nil)
+}
+
+// withdrawAction withdraws at least one task, and offers to end the series of those in repeating.
+func withdrawAction(env shell.Env, rows, repeating []tasks.TaskRow) taskFormAction {
 	reason := ""
-	if v.data.Row.NeedsRevision {
+	if rows[0].NeedsRevision {
 		reason = i18n.T("task.needs_revision")
 	}
 
@@ -87,8 +97,16 @@ func withdrawTaskAction(v *taskPage) taskFormAction {
 		labelTranslationKey: "task.do.withdraw",
 		commentIsReason:     true,
 		initialComment:      reason,
+		offersStop:          len(repeating) > 0,
 		send: func(f *taskForm) error {
-			return v.Device.SubmitTask(task.Withdraw{Ref: task.Ref{Task: v.id}, Text: f.comment()})
+			if f.model.stopsSeries {
+				if err := stopRepeating(env, repeating); err != nil {
+					return err
+				}
+			}
+			return forEach(rows, func(r tasks.TaskRow) error {
+				return env.Device.SubmitTask(task.Withdraw{Ref: task.Ref{Task: r.ID}, Text: f.comment()})
+			})
 		},
 	}
 }
@@ -152,8 +170,9 @@ type taskForm struct {
 
 // taskFormModel holds what the user has chosen.
 type taskFormModel struct {
-	dueDate string
-	person  meeting.PersonID
+	dueDate     string
+	person      meeting.PersonID
+	stopsSeries bool
 }
 
 // commentFieldLines is the height of a task text field in lines.
@@ -214,6 +233,15 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 			f.model.dueDate = due
 			f.Shell.Redraw()
 		}))
+	}
+
+	if f.action.offersStop {
+		selected := 0
+		if f.model.stopsSeries {
+			selected = 1
+		}
+		labels := []string{i18n.T("task.repeat.only_this"), i18n.T("task.repeat.stop_too")}
+		objects = append(objects, input.NewChoice(labels, selected, func(i int) { f.model.stopsSeries = i == 1 }))
 	}
 
 	objects = append(objects, f.Field)

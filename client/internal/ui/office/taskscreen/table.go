@@ -17,9 +17,9 @@ import (
 // listedTasks returns the tasks of the selected tab. The user's own include those that wait for their answer as the assigner.
 func (v *tasksPage) listedTasks() []tasks.TaskRow {
 	if v.assigned != nil {
-		return slices.Concat(v.board.AssignedByUser, v.others)
+		return tasks.JoinGroups(slices.Concat(v.board.AssignedByUser, v.others))
 	}
-	waiting := slices.DeleteFunc(slices.Clone(v.board.AssignedByUser), func(r tasks.TaskRow) bool {
+	waiting := slices.DeleteFunc(tasks.JoinGroups(v.board.AssignedByUser), func(r tasks.TaskRow) bool {
 		return !r.NeedsAction || slices.ContainsFunc(v.board.AssignedToUser, func(own tasks.TaskRow) bool { return own.ID == r.ID })
 	})
 	return append(waiting, v.board.AssignedToUser...)
@@ -29,6 +29,9 @@ func taskTable(all []tasks.TaskRow) ([]table.Column, []table.Row) {
 	rows := make([]table.Row, len(all))
 	for i, r := range all {
 		title, _, _ := strings.Cut(r.Description, "\n")
+		if r.IsGroup {
+			r.Assignee = task.Party{Name: progressLabel(r), Unit: i18n.T("task.group.units")}
+		}
 		rows[i] = table.Row{
 			ID: string(r.ID),
 			Cells: []table.Cell{{Text: title}, {Text: r.Assignee.Name, SortKey: text.NameSortKey(r.Assignee.Name)},
@@ -71,8 +74,6 @@ func stateCell(r tasks.TaskRow) table.Cell {
 		kind = widget.ChipWaiting
 	case r.State == task.Submitted:
 		key = "task.handed_in"
-	case r.State == task.Open:
-		key = "task.not_accepted"
 	}
 
 	return table.ChipCell(i18n.T(key), kind)

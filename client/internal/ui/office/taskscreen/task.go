@@ -3,6 +3,7 @@ package taskscreen
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -14,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/entryfields"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
@@ -27,25 +29,43 @@ import (
 type taskPage struct {
 	pane.DeskPanelView
 	shell.Env
-	id     task.ID
-	data   taskModel
-	scroll *widget.Scroll
+	id           task.ID
+	data         taskModel
+	scroll       *widget.Scroll
+	entersResult bool // the form for the result opens when the task is known
 }
 
 type taskModel struct {
-	Row     tasks.TaskRow
-	Exists  bool
-	History []tasks.HistoryEntry
-	Related relatedTasks
-	Origin  tasks.Origin
-	Status  agenda.Status
+	Row       tasks.TaskRow
+	Exists    bool
+	IsLoading bool
+	History   []tasks.HistoryEntry
+	Related   relatedTasks
+	Origin    tasks.Origin
+	Status    agenda.Status
 }
 
 var _ = shell.Handle(openTask)
 
 // openTask shows one task.
 func openTask(env shell.Env, r route.Task) {
-	env.Shell.Push(&taskPage{Env: env, id: r.ID, scroll: pane.NewScroll()})
+	env.Shell.Push(&taskPage{Env: env, id: r.ID, scroll: pane.NewScroll(), entersResult: r.EntersResult})
+}
+
+// findTask is like tasks.Service.Task, and also fetches the tasks of the user's meetings to look for it.
+func findTask(env shell.Env, id task.ID) (row tasks.TaskRow, exists, isLoading bool) {
+	if row, exists = env.Tasks.Task(id); exists || !env.Tasks.Board().Loaded {
+		return row, exists, false
+	}
+	_, isLoaded := env.Tasks.MeetingTasks("")
+	return row, false, !isLoaded && env.Agenda.Meetings().Status.ConnState == session.ConnLive
+}
+
+func missingTaskState(isLoading bool) fyne.CanvasObject {
+	if isLoading {
+		return widget.EmptyState(icons.List, i18n.T("common.loading"), "", nil)
+	}
+	return widget.EmptyState(icons.Lock, i18n.T("task.gone"), i18n.T("task.gone_help"), nil)
 }
 
 func (v *taskPage) Title() string { return i18n.T("task.title") }
@@ -55,19 +75,31 @@ func (v *taskPage) TaskID() task.ID { return v.id }
 
 func (v *taskPage) Model() any {
 	env := v.Env
-	row, exists := env.Tasks.Task(v.id)
+	row, exists, isLoading := findTask(env, v.id)
+	if exists && v.entersResult {
+		v.entersResult = false
+		time.AfterFunc(0, func() { // a page cannot be opened while the stack is being updated
+			mainthread.Do(func() {
+				if v.Shell.TopView() == pane.View(v) && v.data.Row.CanEnterResult {
+					v.openResultEntry()
+				}
+			})
+		})
+	}
+
 	if row.HasUnseenChange && v.Shell.TopView() == pane.View(v) {
 		env.Tasks.MarkTaskSeen(v.id)
 	}
 
 	row.HasUnseenChange = false
 	v.data = taskModel{
-		Row:     row,
-		Exists:  exists,
-		History: env.Tasks.TaskHistory(v.id),
-		Related: v.relatedTasks(row),
-		Origin:  env.Tasks.TaskOrigin(v.id),
-		Status:  env.Agenda.Meetings().Status,
+		Row:       row,
+		Exists:    exists,
+		IsLoading: isLoading,
+		History:   env.Tasks.TaskHistory(v.id),
+		Related:   v.relatedTasks(row),
+		Origin:    env.Tasks.TaskOrigin(v.id),
+		Status:    env.Agenda.Meetings().Status,
 	}
 
 	return v.data
@@ -77,7 +109,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	banners := pane.BannerStack(v.Shell.StatusBanners(v.data.Status))
 	if !v.data.Exists {
 		top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
-		gone := widget.EmptyState(icons.Lock, i18n.T("task.gone"), i18n.T("task.gone_help"), nil)
+		gone := missingTaskState(v.data.IsLoading)
 		return widget.NewTopMiddleBottomLayout(
 			top,
 			widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, gone), banners),
@@ -115,6 +147,11 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 
 	slices.Reverse(buttons) // the filled button is last
 	objects = append(objects, v.subtaskSection()...)
+	if r.HasGroupPage() {
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("task.group.open"), ShowChevron: true}
+		objects = append(objects, widget.NewCard(data, func() { v.Shell.Go(route.TaskGroup{Task: v.id}) }))
+	}
+
 	if w := v.data.Related.Parent; w.ID != "" {
 		objects = append(objects, widget.NewCard(widget.CardData{
 			Badge:       widget.Badge{Icon: icons.List},
@@ -186,6 +223,7 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 		add("task.due_label", i18n.T("task.no_due"))
 	}
 
+	add("task.repeat", repeatLabel(r))
 	add("task.lead", personDescription(r.Assignee))
 	helpers := ""
 	for i, p := range r.Helpers {
@@ -213,6 +251,9 @@ func personDescription(p task.Party) string {
 	if !p.RemovedAt.IsZero() {
 		left = i18n.T("task.left")
 	}
+	if p.Person == "" {
+		return display.JoinWithDots(p.Name, i18n.T("task.no_account"))
+	}
 	return display.JoinWithDots(p.Name, org.TitleWithUnit(p.Position, p.Unit), left)
 }
 
@@ -239,6 +280,7 @@ var historyStyleByEventKind = map[string]struct {
 	task.TaskWithdrawn{}.Kind():      {icons.X, "task.did.withdrawn"},
 	task.Amended{}.Kind():            {icons.Pencil, "task.did.amended"},
 	task.RemindersSet{}.Kind():       {icons.Bell, "task.did.rules_set"},
+	task.RepeatingStopped{}.Kind():   {icons.RefreshCw, "task.repeat.stop"},
 	task.TakenOver{}.Kind():          {icons.Users, "task.did.taken_over"},
 	task.HandedOver{}.Kind():         {icons.Users, "task.did.handed_over"},
 	task.PersonRemoved{}.Kind():      {icons.LogOut, "task.did.person_left"},
@@ -253,7 +295,9 @@ func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 	}
 
 	who := p.AuthorName
-	if p.OnBehalfOfName != "" {
+	if p.By == "" && p.OnBehalfOfName != "" {
+		who = i18n.T("task.repeat.by_server")
+	} else if p.OnBehalfOfName != "" {
 		who = i18n.T("task.for", p.AuthorName, p.OnBehalfOfName)
 	}
 

@@ -197,6 +197,11 @@ func TestAssigneeAcceptsAsksAndHandsIn(t *testing.T) {
 		}
 
 		r.DoTask(apptest.Chair, task.Reassign{Ref: ref("late"), To: task.Party{Person: apptest.Member}})
+		w.ExpectText("Phạm Văn Bình") // the user is a chair of the task's meeting
+		w.ExpectNoText(i18n.T("task.history"), i18n.T("task.do.report"))
+
+		w.Go(route.Task{ID: "soon"})
+		r.DoTask(apptest.Chair, task.Reassign{Ref: ref("soon"), To: task.Party{Person: apptest.Member}})
 		w.ExpectText(i18n.T("task.gone"))
 	})
 }
