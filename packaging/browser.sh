@@ -15,7 +15,7 @@ trap 'rm -rf "$work"' EXIT
 
 # Inlining makes the program larger, so it is turned off except in the code that runs for every frame, pixel or pen point.
 hot='client/internal/ui/reader/...view client/internal/ui/kit/widget client/internal/ui/kit/render client/internal/ui/kit/theme
-    client/internal/feature/reader/resample client/internal/platform/pointer shared/domain/ink shared/domain/reanchor shared/text'
+    client/internal/feature/reader/resample client/internal/platform/pointer shared/domain/ink shared/domain/ink/reanchor shared/text'
 cold_libraries='github.com/BurntSushi/... github.com/hack-pad/... rsc.io/qr/... archive/zip encoding/asn1 regexp/syntax
     fyne.io/fyne/v2/app fyne.io/fyne/v2/internal/repository fyne.io/fyne/v2/data/binding fyne.io/fyne/v2/storage/...
     github.com/fredbi/uri github.com/nfnt/resize github.com/jsummers/gobmp golang.org/x/image/tiff golang.org/x/image/ccitt

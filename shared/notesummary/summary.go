@@ -9,10 +9,10 @@ import (
 	"slices"
 
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/protocol"
 )
 

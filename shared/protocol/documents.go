@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"phonghop/shared/domain/ink"
-	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/pagetext"
 )
 

@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/org"
-	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/secretariat"
 	"phonghop/shared/domain/task"
@@ -110,6 +110,7 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"IdentitySettings":       reflect.TypeFor[protocol.IdentitySettings](),
 	"IdentityProvider":       reflect.TypeFor[protocol.IdentityProvider](),
 	"IdentityLinks":          reflect.TypeFor[protocol.IdentityLinks](),
+	"SMSSettings":            reflect.TypeFor[protocol.SMSSettings](),
 	"MailSettings":           reflect.TypeFor[protocol.MailSettings](),
 	"MailRelease":            reflect.TypeFor[protocol.MailRelease](),
 	"RestoredFiles":          reflect.TypeFor[protocol.RestoredFiles](),
@@ -161,6 +162,9 @@ var exampleBodyTypes = map[string]reflect.Type{
 	"Statistics":             reflect.TypeFor[protocol.Statistics](),
 	"MeetingTasks":           reflect.TypeFor[protocol.MeetingTasks](),
 	"TaskStats":              reflect.TypeFor[protocol.TaskStats](),
+	"Waiting":                reflect.TypeFor[protocol.Waiting](),
+	"ContactRequest":         reflect.TypeFor[protocol.ContactRequest](),
+	"SeenObligations":        reflect.TypeFor[protocol.SeenObligations](),
 	"TaskCalendar":           reflect.TypeFor[protocol.TaskCalendar](),
 	"Problem":                reflect.TypeFor[protocol.Problem](),
 }

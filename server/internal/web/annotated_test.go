@@ -12,8 +12,8 @@ import (
 
 	"phonghop/server/internal/files/annotate"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/protocol"
 )
 

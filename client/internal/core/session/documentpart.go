@@ -10,7 +10,7 @@ import (
 	"strconv"
 
 	"phonghop/client/internal/core/cache"
-	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/protocol"
 )
 

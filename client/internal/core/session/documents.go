@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"sync"
 
-	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/protocol"
 )
 

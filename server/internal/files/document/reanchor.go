@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"phonghop/shared/domain/ink"
-	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/text"
 )
 

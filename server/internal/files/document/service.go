@@ -15,7 +15,7 @@ import (
 
 	"phonghop/server/internal/files/signature/trust"
 	"phonghop/server/internal/store/blob"
-	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/protocol"
 )
 

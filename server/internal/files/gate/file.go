@@ -12,8 +12,8 @@ import (
 	"phonghop/server/internal/files/confidential/watermark"
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/versiondiff"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/protocol"
 )
 

@@ -23,9 +23,9 @@ import (
 	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
-	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/notetext"
 	"phonghop/shared/protocol"
 )

@@ -13,8 +13,8 @@ import (
 	"phonghop/server/internal/files/gate"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/notesummary"
 	"phonghop/shared/protocol"
 )

@@ -5,8 +5,8 @@ import (
 
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/reanchor"
 )
 
 // cachedAnchorMap is a cached map from positions in an earlier document version to a later one.

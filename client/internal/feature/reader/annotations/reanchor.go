@@ -6,8 +6,8 @@ import (
 
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/reanchor"
 )
 
 // UnmatchedAnnotatedPage is an annotated page of an earlier document version whose strokes cannot be placed reliably

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
-	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/notesummary"
 	"phonghop/shared/text"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"phonghop/shared/domain/ink"
-	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/domain/ink/reanchor"
 )
 
 func boxStroke(tool ink.Tool, page int, x, y, w, h float64) ink.Stroke {

@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"phonghop/shared/domain/ink"
-	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/domain/ink/reanchor"
 )
 
 const (
