@@ -22,15 +22,20 @@ cold_libraries='github.com/BurntSushi/... github.com/hack-pad/... rsc.io/qr/... 
     fyne.io/fyne/v2/widget net net/textproto net/netip mime regexp crypto/rsa golang.org/x/crypto/cryptobyte
     encoding/xml math/big net/url vendor/golang.org/x/net/... github.com/go-text/typesetting/fontscan github.com/google/uuid'
 # no_animations stops Fyne's text cursor, which an HTML input covers. Its blinking repaints the window a dozen times a second.
-build() {
-    set -- -o "$work/$1" -tags "no_emoji,no_metadata,no_animations$2"
+tags=no_emoji,no_metadata,no_animations
+build() { # build FILE MORE_TAGS OVERLAY
+    set -- -o "$work/$1" -tags "$tags$2" -overlay "$3"
     set -- "$@" -gcflags 'phonghop/...=-l -dwarf=false'
     for pattern in $hot; do set -- "$@" -gcflags "phonghop/$pattern=-dwarf=false"; done
     for pattern in $cold_libraries; do set -- "$@" -gcflags "$pattern=-l -dwarf=false"; done
     GOOS=js GOARCH=wasm $go build "$@" -ldflags "-s -w -X main.version=$version" ./client
 }
-build phonghop.wasm ,no_desk
-build phonghop-desk.wasm ''
+# The members' program gets only the texts that its code can name.
+own_files='{{if and .Module (eq .Module.Path "phonghop")}}{{range .GoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}{{end}}'
+GOOS=js GOARCH=wasm $go list -deps -tags "$tags,no_desk" -f "$own_files" ./client >"$work/files"
+$go run ./packaging/browser/texts "$work" <"$work/files"
+build phonghop.wasm ,no_desk "$work/overlay.json"
+build phonghop-desk.wasm '' ''
 
 # Browsers get the build of pdfium that the server uses. go.sum pins it.
 $go mod download github.com/klippa-app/go-pdfium
