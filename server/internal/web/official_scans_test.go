@@ -153,7 +153,7 @@ func TestChangeOfTimeSendsNoUnsignedInvitationUnasked(t *testing.T) { // [O23]
 	f.wantEmails(sent...)
 
 	last := f.room.SMTPServer.Messages()[len(sent)-1]
-	if !status.IsSignedOutdated || !bytes.Contains(last.Body, []byte("method=REQUEST")) {
+	if !status.IsSignedOutdated || !bytes.Contains(last.Body, []byte("method=PUBLISH")) {
 		t.Errorf("outdated: %t; the notice must move the calendar entry:\n%s", status.IsSignedOutdated, last.Body)
 	}
 

@@ -25,7 +25,7 @@ func (inv Invitation) BuildCalendarFile(from mail.Address) ([]byte, error) {
 		description = inv.TextForSMSOrChat()
 	}
 
-	return inv.buildCalendarFor(from, mail.Address{}, held, isCalledOff, description)
+	return inv.buildCalendarFor(from, held, isCalledOff, description)
 }
 
 // organizerWithoutMail is the address of a room without a mail server. RFC 5546 requires an organizer for all methods.
@@ -34,7 +34,7 @@ const organizerWithoutMail = "noreply@phonghop.invalid"
 // buildCalendarFor returns the iCalendar entry for one person. Updates keep the UID (see calendarEntryFor), so
 // a calendar replaces the old entry with the new one. Times are in UTC, and each calendar program converts them to its
 // user's time zone. The description must have all that the person is to read, because Thunderbird shows no other part of the e-mail.
-func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision, withdrawn bool, description string) ([]byte, error) {
+func (inv Invitation) buildCalendarFor(from mail.Address, lastSent Revision, withdrawn bool, description string) ([]byte, error) {
 	revision := inv.Revision
 	if withdrawn {
 		revision = lastSent.withFallbackIfUnscheduled(revision) // cancel the entry as the recipient has it
@@ -46,7 +46,7 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	calendar := ics.NewCalendar()
 	calendar.SetProductId("-//phonghop//phonghop//VI")
 	calendar.SetCalscale("GREGORIAN")
-	calendar.SetMethod(ics.Method(calendarMethodFor(to, withdrawn)))
+	calendar.SetMethod(ics.Method(calendarMethodFor(withdrawn)))
 	event := calendar.AddEvent(calendarUID(inv.Meeting, inv.calendarEntryFor(lastSent), inv.lastCancelFor(lastSent, withdrawn)))
 	event.SetDtStampTime(inv.At)
 	event.SetSequence(inv.Revision.Sequence)
@@ -67,15 +67,6 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 
 	event.SetDescription(sanitizeText(description))
 	event.SetOrganizer(from.Address, ics.WithCN(sanitizeParam(from.Name)))
-	if to.Address != "" {
-		event.AddAttendee(
-			to.Address,
-			ics.WithCN(sanitizeParam(to.Name)),
-			ics.ParticipationRoleReqParticipant,
-			ics.ParticipationStatusNeedsAction,
-			ics.WithRSVP(false), // nobody reads a reply by e-mail
-		)
-	}
 
 	var b bytes.Buffer
 	if err := calendar.SerializeTo(&b, ics.WithNewLineWindows); err != nil {
@@ -112,15 +103,13 @@ func calendarUID(meetingID string, entry, lastCancel int) string {
 	return meetingID + "@phonghop"
 }
 
-// calendarMethodFor returns the calendar method: PUBLISH, REQUEST or CANCEL.
-func calendarMethodFor(to mail.Address, withdrawn bool) string {
-	switch {
-	case withdrawn:
+// calendarMethodFor returns PUBLISH or CANCEL. It is never REQUEST, for which Thunderbird offers to accept or decline even with RSVP=FALSE,
+// and then mails a reply that the server does not read.
+func calendarMethodFor(withdrawn bool) string {
+	if withdrawn {
 		return string(ics.MethodCancel)
-	case to.Address == "":
-		return string(ics.MethodPublish)
 	}
-	return string(ics.MethodRequest)
+	return string(ics.MethodPublish)
 }
 
 // sanitizeText returns s as valid UTF-8 without carriage returns. The iCalendar library can fold long lines correctly

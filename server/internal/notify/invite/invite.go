@@ -91,8 +91,8 @@ func (inv Invitation) BuildEmail(from mail.Address, recipient Recipient) (sendqu
 	}
 
 	var err error
-	email.CalendarMethod = calendarMethodFor(to, isCalledOff)
-	email.Calendar, err = inv.buildCalendarFor(from, to, recipient.LastSent, isCalledOff, email.Text)
+	email.CalendarMethod = calendarMethodFor(isCalledOff)
+	email.Calendar, err = inv.buildCalendarFor(from, recipient.LastSent, isCalledOff, email.Text)
 	return email, err
 }
 

@@ -107,14 +107,14 @@ func TestCalendarEntry(t *testing.T) {
 		ics.ComponentPropertyUniqueId: "m@phonghop", ics.ComponentPropertySequence: "1", ics.ComponentPropertyStatus: "CONFIRMED",
 		ics.ComponentPropertyDtStart: "20261124T010000Z", ics.ComponentPropertyDtEnd: "20261124T043000Z",
 		ics.ComponentPropertySummary: m.Title, ics.ComponentPropertyLocation: m.Place,
-		ics.ComponentPropertyOrganizer: "mailto:vanphong@hailam.gov.vn", ics.ComponentPropertyAttendee: "mailto:an@hailam.gov.vn",
+		ics.ComponentPropertyOrganizer: "mailto:vanphong@hailam.gov.vn", ics.ComponentPropertyAttendee: "",
 	} {
 		if got := value(p); got != want {
 			t.Errorf("%s = %q, want %q", p, got, want)
 		}
 	}
 
-	if email.CalendarMethod != "REQUEST" || !strings.Contains(string(email.Calendar), "\r\nMETHOD:REQUEST\r\n") {
+	if email.CalendarMethod != "PUBLISH" || !strings.Contains(string(email.Calendar), "\r\nMETHOD:PUBLISH\r\n") {
 		t.Errorf("the method is %s", email.CalendarMethod)
 	}
 

@@ -185,7 +185,7 @@ import icalendar, sys
 for c in icalendar.Calendar.from_ical(sys.stdin.buffer.read(), multiple=True):
     [e] = c.walk("VEVENT")
     assert not e.errors and e["DTSTAMP"] and e["SUMMARY"] and e.decoded("DTEND") > e.decoded("DTSTART")
-    print(c["METHOD"], e["UID"], e["SEQUENCE"], e["STATUS"], e.decoded("DTSTART").date(), e["ORGANIZER"], e.get("ATTENDEE"))
+    print(c["METHOD"], e["UID"], e["SEQUENCE"], e["STATUS"], e.decoded("DTSTART").date(), e["ORGANIZER"])
 `
 
 // RFC 5546 requires a higher SEQUENCE for each update and cancellation, and an ORGANIZER.
@@ -209,17 +209,17 @@ func TestCalendarsWithPythonICalendar(t *testing.T) {
 	cmd.Stdin = bytes.NewReader(append(all, file...))
 	out, err := cmd.CombinedOutput()
 
-	const want = `REQUEST m@phonghop 1 CONFIRMED 2026-11-24
-REQUEST m@phonghop 2 CONFIRMED 2026-11-24
+	const want = `PUBLISH m@phonghop 1 CONFIRMED 2026-11-24
+PUBLISH m@phonghop 2 CONFIRMED 2026-11-24
 CANCEL m@phonghop 3 CANCELLED 2026-11-24
-REQUEST m.0.3@phonghop 4 CONFIRMED 2026-11-24
-REQUEST m.0.3@phonghop 5 CONFIRMED 2026-12-01
+PUBLISH m.0.3@phonghop 4 CONFIRMED 2026-11-24
+PUBLISH m.0.3@phonghop 5 CONFIRMED 2026-12-01
 CANCEL m.0.3@phonghop 6 CANCELLED 2026-12-01
-REQUEST m.0.6@phonghop 7 CONFIRMED 2026-12-08
+PUBLISH m.0.6@phonghop 7 CONFIRMED 2026-12-08
 CANCEL m.0.6@phonghop 8 CANCELLED 2026-12-08
-CANCEL m.0.6@phonghop 8 CANCELLED 2026-12-08 mailto:noreply@phonghop.invalid None
+CANCEL m.0.6@phonghop 8 CANCELLED 2026-12-08 mailto:noreply@phonghop.invalid
 `
-	if got := strings.ReplaceAll(string(out), " mailto:vanphong@hailam.gov.vn mailto:moi@hailam.gov.vn", ""); err != nil || got != want {
+	if got := strings.ReplaceAll(string(out), " mailto:vanphong@hailam.gov.vn", ""); err != nil || got != want {
 		t.Errorf("%v:\n%s", err, out)
 	}
 }
