@@ -39,6 +39,7 @@ require (
 	github.com/letsencrypt/pebble/v2 v2.10.3
 	github.com/miekg/dns v1.1.74
 	github.com/minio/minio-go/v7 v7.1.0
+	github.com/nyaruka/phonenumbers v1.8.1
 	github.com/pdfcpu/pdfcpu v0.16.4
 	github.com/pires/go-proxyproto v0.15.0
 	github.com/pquerna/otp v1.5.0

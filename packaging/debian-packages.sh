@@ -11,7 +11,7 @@
 #   debian-packages.sh office       the same, and the programs that the tests check documents and signatures with
 #   debian-packages.sh database     to test with PostgreSQL
 #   debian-packages.sh proxy        to test the nginx configuration
-#   debian-packages.sh mail         to test with Postfix and rsyslog
+#   debian-packages.sh mail         to test with Postfix, Kannel and rsyslog
 #   debian-packages.sh directory    to test sign-in with Samba, OpenLDAP and the OpenID provider Glewlwyd
 #   debian-packages.sh backup       to test that the age program opens backups
 #   debian-packages.sh failover     to test the recipes of packaging/ha in network namespaces
@@ -127,6 +127,8 @@ group_proxy() {
 
 group_mail() {
     need postfix [ -x /usr/sbin/postfix ]
+    need kannel [ -x /usr/sbin/bearerbox ]
+    need kannel-extras [ -x /usr/lib/kannel/test/fakesmsc ]
     need rsyslog [ -x /usr/sbin/rsyslogd ]
     need rsyslog-gnutls [ -d /usr/share/doc/rsyslog-gnutls ]
     need sasl2-bin [ -x /usr/sbin/saslpasswd2 ]

@@ -336,6 +336,7 @@ func (r *Room) Start() {
 		Documents:         r.services.Documents,
 		Notes:             r.services.Notes,
 		Mail:              mailQueue,
+		SMS:               r.messaging.SMS,
 		Notices:           r.messaging.Notices,
 		ReplyLinks:        r.services.ReplyLinks,
 		Annotator:         r.annotator(),

@@ -46,9 +46,9 @@ type (
 		Failure string `json:"failure,omitempty"`
 	}
 
-	// MailTest is the body of POST /v1/mail/test.
+	// MailTest is the body of POST /v1/mail/test and /v1/sms/test.
 	MailTest struct {
-		To string `json:"to"` // e-mail address
+		To string `json:"to"` // e-mail address or mobile number
 	}
 
 	// MailTestResult is the response of POST /v1/mail/test. It is empty if the mail server accepted the message.

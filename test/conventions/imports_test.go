@@ -273,6 +273,7 @@ var libraryUsers = map[string]string{
 	"github.com/aymanbagabas/go-udiff": "server/internal/files/versiondiff",
 	"github.com/ebitengine/purego":     "client/internal/platform/signkey",
 	"github.com/arran4/golang-ical":    "server/internal/notify/invite",
+	"github.com/nyaruka/phonenumbers":  "server/internal/notify/sms",
 	"github.com/wneessen/go-mail":      "server/internal/notify/sendqueue",
 	"github.com/go-ldap/ldap":          "server/internal/auth/identity",
 	"github.com/coreos/go-oidc":        "server/internal/auth/identity",

@@ -64,6 +64,7 @@ type Options struct {
 	Log               *slog.Logger
 
 	TrustedProxies []netip.Prefix // see web.Config
+	PublicURL      string         // the address in e-mails and SMS, without a final slash; "" derives it from Addresses
 }
 
 // TLSIdentity is the server's TLS identity: the room's own CA or the institution's certificate.
@@ -154,6 +155,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Admission:         dataDir.Admission,
 		OfficialDocs:      officialDocs,
 		Mail:              messaging.Queue,
+		SMS:               messaging.SMS,
 		Notices:           messaging.Notices,
 		ReplyLinks:        dataDir.ReplyLinks,
 		ProgramVersion:    options.ProgramVersion,

@@ -54,6 +54,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		ProgramVersion: c.ProgramVersion,
 		Fingerprint:    c.Fingerprint,
 		Mail:           c.Mail,
+		SMS:            c.SMS,
 		KV:             c.KV,
 		CheckHealth:    c.CheckHealth,
 		RecentLogs:     c.RecentLogs,

@@ -68,6 +68,9 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 			continue // this room's mail server is fixed; see TestMailPasswordStaysOnServer
 		}
 
+		if route == protocol.SendTestSMS.Pattern() {
+			continue // needs a gateway; see sms_test.go
+		}
 		if body == "IdentitySettings" || body == "IdentityLinks" {
 			continue // they need a directory; see TestSpecExamplesAreAccepted in package identity
 		}
@@ -118,6 +121,10 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		_ = resp.Body.Close()
 		if err != nil || strconv.Itoa(resp.StatusCode) != want {
 			t.Errorf("%s with SPEC.md's %s: %d %s %v, want %s", route, body, resp.StatusCode, respBody, err, want)
+		}
+
+		if route == protocol.DeclareIndependentLAN.Pattern() { // an independent LAN sends no invitations
+			admin.expectStatus(method, path, protocol.LANDeclaration{}, http.StatusOK)
 		}
 
 		requests++

@@ -26,6 +26,7 @@ import (
 	"phonghop/server/internal/notify/notice"
 	"phonghop/server/internal/notify/replylink"
 	"phonghop/server/internal/notify/sendqueue"
+	"phonghop/server/internal/notify/sms"
 	"phonghop/server/internal/notify/webhook"
 	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/ops/restorestate"
@@ -53,6 +54,7 @@ type Config struct {
 	Ballots    *ballotbox.Service // nil disables secret votes
 	Notes      *privatenotes.Service
 	Mail       *sendqueue.Service
+	SMS        *sms.Gateway
 	Notices    *notice.Service
 	ReplyLinks *replylink.Service
 	Annotator  api.Annotator

@@ -24,10 +24,10 @@ const settingsKey kvstore.Key[protocol.MailSettings] = kvstore.SecretKeyPrefix +
 // ErrFixedSettings means that the mail server is set in the server's configuration.
 var ErrFixedSettings = errors.New("the mail settings come from the server's configuration")
 
-// InvalidSettingError is the JSON name of an invalid field of protocol.MailSettings.
+// InvalidSettingError is the JSON name of an invalid field of protocol.MailSettings or protocol.SMSSettings.
 type InvalidSettingError string
 
-func (e InvalidSettingError) Error() string { return "invalid mail setting: " + string(e) }
+func (e InvalidSettingError) Error() string { return "invalid setting: " + string(e) }
 
 // LoadSettings reads the settings that SaveSettings stored. Call it once, before the Job runs.
 func (s *Service) LoadSettings(ctx context.Context) error {

@@ -116,7 +116,8 @@ func (q *MailQueue) SaveOutcome(ctx context.Context, d sendqueue.Delivery) error
 		return tx.ExecBatch([]Statement{
 			statement(`UPDATE email SET state = $1, at = $2, code = $3, server_reply = $4, body = ''
 				WHERE (state = 'waiting' OR state = 'replaced' AND $1 = 'sent') AND person = $5 AND mailing = (SELECT id FROM mailing WHERE name = $6)`,
-				string(d.State), d.At.UnixMilli(), d.Code, q.db.SanitizeText(d.ServerReply), recipientKey(d.Person, d.Channel), d.MailingID),
+				string(d.State), d.At.UnixMilli(), d.Code, q.db.SanitizeText(d.ServerReply),
+				recipientKey(d.Person, d.Channel), d.MailingID),
 			statement(clearAttachmentsSQL),
 		})
 	}))

@@ -166,9 +166,10 @@ func testMailQueueChannels(t *testing.T, s sendqueue.Store) {
 		return s.Add(t.Context(), m)
 	}
 
+	texted := sendqueue.Delivery{MailingID: "one", Person: "a", Channel: protocol.BySMS, State: sendqueue.Sent, At: at}
 	err := errors.Join(
 		add("one", "", protocol.BySMS, protocol.ByWebhook),
-		s.SaveOutcome(t.Context(), sendqueue.Delivery{MailingID: "one", Person: "a", Channel: protocol.BySMS, State: sendqueue.Sent, At: at}),
+		s.SaveOutcome(t.Context(), texted),
 		add("two", protocol.ByWebhook),
 		s.ForgetAddresses(t.Context(), "a"),
 	)

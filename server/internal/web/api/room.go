@@ -11,6 +11,7 @@ import (
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/sendqueue"
+	"phonghop/server/internal/notify/sms"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
@@ -26,6 +27,7 @@ type RoomHandler struct {
 	Registry                            *engine.Registry
 	KV                                  kvstore.Store // for a setting that needs no service of its own
 	Mail                                *sendqueue.Service
+	SMS                                 *sms.Gateway
 	Translator                          *httpx.Translator
 	RoomID, ProgramVersion, Fingerprint string
 	CheckHealth                         func(ctx context.Context, language string) (protocol.HealthReport, error) // may be nil
@@ -39,6 +41,7 @@ type RoomHandler struct {
 // Register adds h's routes.
 func (h *RoomHandler) Register(r *httpx.Router) {
 	h.registerMail(r)
+	h.registerSMS(r)
 	h.registerRoomInfo(r)
 	h.registerUnits(r)
 	httpx.Handle(r, protocol.GetHealth, h.serveLivenessCheck, httpx.Route{Summary: "Check that the server runs", Public: true})
