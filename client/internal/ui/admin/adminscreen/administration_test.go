@@ -159,7 +159,7 @@ func TestPhoneShowsTheListAndThenTheSection(t *testing.T) {
 		w := r.Open(apptest.Secretary, apptest.Phone)
 		w.OpenPlace(shell.PlaceAdministration)
 
-		w.Tap(i18n.T("admin.mail"))
+		w.Tap(i18n.T("admin.mail_and_sms"))
 		w.ExpectText("mail.test:25")
 		w.ExpectNoText(i18n.T("admin.log"))
 

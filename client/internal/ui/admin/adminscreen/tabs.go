@@ -84,7 +84,8 @@ func allTabs() tabList {
 			return s.withRegister(templates.New(s.env, s.host))
 		}},
 		{"documents", "admin.documents", "issuer.title", administrator, func(s *Screen) view { return s.withRegister(s.units.Issuing()) }},
-		{"mail", "admin.mail", "", administrator, func(s *Screen) view { return serverstatus.Mail(s.host) }},
+		{"mail", "admin.mail_and_sms", "admin.mail", administrator, func(s *Screen) view { return serverstatus.Mail(s.host) }},
+		{"sms", "admin.mail_and_sms", "sms.title", administrator, func(s *Screen) view { return serverstatus.SMS(s.host) }},
 		{"backups", "backups.title", "backups.title", administrator, func(s *Screen) view { return s.backupSection().View() }},
 		{
 			id:         "restored-files",

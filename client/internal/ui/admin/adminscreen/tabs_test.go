@@ -22,7 +22,7 @@ func TestEachRightGivesOnlyItsTabs(t *testing.T) {
 		{agenda.MeetingsView{CanCreate: true}, "overview emblem days-off lists people rules halls templates erasures"},
 		{
 			agenda.MeetingsView{CanAdminister: true},
-			"overview office people units precedence bodies documents mail backups security lan signatures erasures devices approvals " +
+			"overview office people units precedence bodies documents mail sms backups security lan signatures erasures devices approvals " +
 				"log errors connections webhooks identity directory",
 		},
 	} {

@@ -3,6 +3,7 @@ package invitations
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"github.com/google/uuid"
@@ -94,15 +95,17 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 func (inv *Pages) buildDelivery(m deliveryModel) fyne.CanvasObject {
 	h := inv.host
 	p := m.invitee
+	address := p.Mail
+	if isNumber(address) {
+		address = i18n.T("sms.title")
+	}
+
 	objects := []fyne.CanvasObject{
 		widget.NewText(p.Name, widget.StyleHeading),
-		widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
-		widget.NewText(
-			i18n.Join(". ", inv.stateLabel(inv.deliveryState(p)), deliveryDetails(p), describeHeldVersion(p)),
-			widget.StyleBody,
-		),
+		widget.NewText(i18n.JoinWithDots(address, p.Phone), widget.StyleBody),
+		widget.NewText(i18n.Join(". ", inv.stateLabel(p), deliveryDetails(p), describeHeldVersion(p)), widget.StyleBody),
 	}
-	if p.Code != "" && p.ServerReply != "" {
+	if p.Code != "" && p.ServerReply != "" && p.Channel != protocol.BySMS {
 		objects = append(objects, widget.NewText(i18n.T("emails.server_said", p.ServerReply), widget.StyleSecondary))
 	}
 
@@ -162,6 +165,10 @@ func deliveryDetails(invitee protocol.Invitee) string {
 	switch {
 	case invitee.State == protocol.EmailRefused && (isMailServerError(invitee.Code) || invitee.Code == protocol.MailTryAgainLater):
 		return i18n.T("emails.late") // it was retried until it was too late
+	case isGatewayFailure(invitee) && invitee.State == protocol.EmailWaiting:
+		return i18n.Join(" ", deskui.DescribeSMSFailure(invitee.Code), i18n.T("sms.waiting"))
+	case isGatewayFailure(invitee):
+		return deskui.DescribeSMSFailure(invitee.Code)
 	case invitee.Code != "" && i18n.HasTranslation("emails.why."+invitee.Code):
 		return i18n.T("emails.why." + invitee.Code)
 	case invitee.Code != "":
@@ -172,6 +179,13 @@ func deliveryDetails(invitee protocol.Invitee) string {
 	}
 
 	return ""
+}
+
+// isNumber reports whether Invitee.Mail is a number for SMS.
+func isNumber(address string) bool { return address != "" && !strings.Contains(address, "@") }
+
+func isGatewayFailure(p protocol.Invitee) bool {
+	return p.Channel == protocol.BySMS && p.Code != "" && p.Code != protocol.MailHeld && p.Code != protocol.MailDiscarded
 }
 
 // isMailServerError reports whether code indicates a problem with the office's own mail server.

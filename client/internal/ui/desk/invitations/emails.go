@@ -2,6 +2,7 @@ package invitations
 
 import (
 	"reflect"
+	"slices"
 	"time"
 
 	"phonghop/client/internal/core/session"
@@ -105,13 +106,16 @@ func (inv *Pages) schedulePoll(revision int) {
 	})
 }
 
-// stateLabel returns the heading of a delivery state.
-func (inv *Pages) stateLabel(state string) string {
+// stateLabel returns the heading of a person's delivery state.
+func (inv *Pages) stateLabel(p protocol.Invitee) string {
+	state := inv.deliveryState(p)
 	switch {
 	case inv.isCancelled() && state == "old":
 		return i18n.T("emails.cancel_unknown")
 	case inv.isCancelled() && state == protocol.EmailWithdrawn:
 		return i18n.T("emails.cancel_sent")
+	case state == protocol.EmailSent && p.Channel == protocol.BySMS:
+		return i18n.T("emails.kind.texted")
 	}
 	return i18n.T("emails.kind." + state)
 }
@@ -125,20 +129,24 @@ func (inv *Pages) countEmails(kind string) (n int) {
 	return n
 }
 
-// mailServerError returns the error code if the office's mail server is failing, or "" otherwise. Such a failure gives
-// every queued e-mail the same error code.
-func (inv *Pages) mailServerError() string {
+// describeOutages says why the office's mail server or its SMS gateway takes no messages. It has at most one text for each.
+func (inv *Pages) describeOutages() (out []string) {
+	isDescribed := map[protocol.Channel]bool{}
 	for _, p := range inv.status.Value.People {
-		if p.State == protocol.EmailWaiting && isMailServerError(p.Code) {
-			return p.Code
+		if p.State != protocol.EmailWaiting || !isMailServerError(p.Code) || isDescribed[p.Channel] {
+			continue
 		}
+
+		isDescribed[p.Channel] = true
+		out = append(out, deliveryDetails(p))
 	}
-	return ""
+
+	return slices.Compact(out) // a restore holds both channels
 }
 
 // deliveryState returns the last part of the translation key of a person's state.
 func (inv *Pages) deliveryState(invitee protocol.Invitee) string {
-	hasMailServer := inv.status.Value.Mail
+	canSend := inv.status.Value.Mail
 	switch {
 	case invitee.State == protocol.EmailRefused:
 		return invitee.State
@@ -146,9 +154,9 @@ func (inv *Pages) deliveryState(invitee protocol.Invitee) string {
 		return "old"
 	case invitee.State != "":
 		return invitee.State
-	case invitee.Copy != "" && (!hasMailServer || invitee.Mail == ""):
+	case invitee.Copy != "" && (!canSend || invitee.Mail == ""):
 		return "copied"
-	case hasMailServer && invitee.Mail == "":
+	case canSend && invitee.Mail == "":
 		return "missing"
 	}
 

@@ -122,6 +122,34 @@ func TestMailServerOutageIsReportedOnceAndPolledUntilItIsTooLate(t *testing.T) {
 	})
 }
 
+func TestStateOfAnSMSNamesTheGateway(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		draftMeeting(r)
+		sendInvitations(r)
+		apptest.Amend(r, protocol.ListInvitations, func(status *protocol.Invitations) {
+			for i := range status.People {
+				p := &status.People[i]
+				if p.State == "" {
+					continue
+				}
+
+				p.Channel = protocol.BySMS
+				p.Mail = "0912345678"
+				if p.Person == apptest.Reporter {
+					p.State = protocol.EmailWaiting
+					p.Code = protocol.MailSignInFailed
+				}
+			}
+		})
+
+		w := openTab(r)
+		expectCell(w, chairName, deliveryColumn, i18n.T("emails.kind.texted"))
+		w.ExpectText("SMS 0912345678")
+		w.ExpectText(i18n.T("sms.failure.sign_in"))
+		w.ExpectNoText(i18n.T("emails.why.sign_in"))
+	})
+}
+
 func TestLayoutsBeforeSending(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		draftMeeting(r)

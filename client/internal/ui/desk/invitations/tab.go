@@ -253,6 +253,8 @@ func (inv *Pages) channelCell(p protocol.Invitee) table.Cell {
 	switch {
 	case !inv.status.IsLoaded || inv.meeting.View.IsUnitDraft: // the server withholds the contacts
 		return table.Cell{}
+	case inv.status.Value.Mail && isNumber(p.Mail):
+		return table.Cell{Text: i18n.T("desk.channel_mail", "SMS "+p.Mail)}
 	case inv.status.Value.Mail && p.Mail != "":
 		return table.Cell{Text: i18n.T("desk.channel_mail", p.Mail)}
 	}
@@ -268,7 +270,7 @@ func (inv *Pages) deliveryCell(p protocol.Invitee) table.Cell {
 	if p.Person == "" || (state == "due" && !inv.status.Value.Mail) { // no e-mail is due without a mail server
 		return table.Cell{}
 	}
-	return table.ChipCell(inv.stateLabel(state), chipsByDeliveryState[state])
+	return table.ChipCell(inv.stateLabel(p), chipsByDeliveryState[state])
 }
 
 func (t *tab) buildSide(m sideModel) []fyne.CanvasObject {
@@ -282,8 +284,10 @@ func (t *tab) buildSide(m sideModel) []fyne.CanvasObject {
 func (t *tab) buildProblems(m sideModel) (out []fyne.CanvasObject) {
 	if m.err != nil {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(m.err), i18n.T("common.retry"), t.reloadStatus))
-	} else if code := t.mailServerError(); code != "" {
-		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("emails.why."+code), "", nil))
+	} else {
+		for _, outage := range t.describeOutages() {
+			out = append(out, widget.NewBanner(widget.BannerOffline, outage, "", nil))
+		}
 	}
 
 	if !m.isAvailable {
