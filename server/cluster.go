@@ -58,6 +58,9 @@ func (c serveCommand) clusterConfig(options app.Options) (config cluster.Config,
 	if c.DatabaseURL == "" || c.PlainHTTPAddr != "" || c.MetricsAddr != "" || options.ACME != nil {
 		return config, errClusterFlags
 	}
+	if options.PublicURL != "" {
+		return config, errors.New("--public-url is for a single room; in a cluster, links use each room's host name")
+	}
 	if host, port, err := net.SplitHostPort(c.ClusterAddr); err != nil || host == "" || port == "0" || net.ParseIP(host).IsUnspecified() {
 		return config, errClusterAddress
 	}

@@ -3,6 +3,8 @@ package main
 import (
 	"fmt"
 	"net/netip"
+	"net/url"
+	"strings"
 )
 
 // parseTrustedProxies parses the values of --trusted-proxy.
@@ -24,4 +26,17 @@ func parseTrustedProxies(values []string) (prefixes []netip.Prefix, err error) {
 	}
 
 	return prefixes, nil
+}
+
+// parsePublicURL returns the value of --public-url without a final slash. The server cannot be served below a path.
+func parsePublicURL(value string) (string, error) {
+	if value == "" {
+		return "", nil
+	}
+
+	origin := strings.TrimSuffix(value, "/")
+	if u, err := url.Parse(origin); err != nil || u.Hostname() == "" || origin != "https://"+u.Host {
+		return "", fmt.Errorf("--public-url %q: give an address without a path, such as https://hop.example.vn", value)
+	}
+	return origin, nil
 }

@@ -51,6 +51,7 @@ type serveCommand struct {
 	KeyFile       string   `name:"key" help:"The private key (PEM) of --cert." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_KEY" group:"net" and:"cert"`
 
 	TrustedProxy []string `help:"IP address or CIDR range of a reverse proxy whose X-Forwarded-For header is trusted; may be repeated. Requests from it never count as local." placeholder:"ADDR" env:"PHONGHOP_TRUSTED_PROXY" group:"net"`
+	PublicURL    string   `name:"public-url" help:"The room's address for links in e-mails and SMS, such as https://hop.example.vn. Set it behind a reverse proxy." placeholder:"URL" env:"PHONGHOP_PUBLIC_URL" group:"net"`
 
 	acmeFlags `embed:""`
 
@@ -61,7 +62,7 @@ type serveCommand struct {
 	SMTPPassword string `name:"smtp-password" help:"SMTP password. Prefer the environment variable." placeholder:"PASSWORD" env:"PHONGHOP_SMTP_PASSWORD" group:"mail" xor:"smtp-password"`
 	PasswordFile string `name:"smtp-password-file" help:"A file that contains only the SMTP password." type:"existingfile" placeholder:"FILE" env:"PHONGHOP_SMTP_PASSWORD_FILE" group:"mail" xor:"smtp-password"`
 
-	WebhookURL    string `name:"hook" help:"Webhook URL that receives the morning task reminders, signed in the Standard Webhooks format." placeholder:"URL" env:"PHONGHOP_HOOK" group:"mail" and:"hook"`
+	WebhookURL    string `name:"hook" help:"Webhook URL that receives the reminders, signed in the Standard Webhooks format." placeholder:"URL" env:"PHONGHOP_HOOK" group:"mail" and:"hook"`
 	WebhookSecret string `name:"hook-secret" help:"Webhook secret: whsec_ followed by 24 to 64 random bytes in base64. Prefer the environment variable." placeholder:"SECRET" env:"PHONGHOP_HOOK_SECRET" group:"mail" and:"hook"`
 
 	syslogFlags `embed:""`
@@ -135,6 +136,10 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 		Log:             log,
 	}
 	if opt.TrustedProxies, err = parseTrustedProxies(c.TrustedProxy); err != nil {
+		return err
+	}
+
+	if opt.PublicURL, err = parsePublicURL(c.PublicURL); err != nil {
 		return err
 	}
 

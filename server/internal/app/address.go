@@ -97,9 +97,14 @@ func (s *Server) bestAddress() string {
 	return ""
 }
 
-// urlForEmails returns the room's URL, or "" behind a reverse proxy, whose address the server knows only during a request.
+// urlForEmails returns the room's URL, or "" if the server does not know it. It learns a reverse proxy's address only during a request,
+// except in a cluster, where the proxy has the room's host name and port.
 func (s *Server) urlForEmails() string {
-	if address := s.bestAddress(); address != "" && len(s.options.TrustedProxies) == 0 {
+	isBehindUnknownProxy := len(s.options.TrustedProxies) > 0 && s.options.Cluster.Host == ""
+	if s.options.PublicURL != "" || isBehindUnknownProxy {
+		return s.options.PublicURL
+	}
+	if address := s.bestAddress(); address != "" {
 		return "https://" + address
 	}
 	return ""
