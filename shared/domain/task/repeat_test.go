@@ -103,7 +103,7 @@ func TestAnEarlierTaskStopsTheSeries(t *testing.T) {
 
 func TestInvalidRepeatsAreRefused(t *testing.T) {
 	w := newFixtureWithTask(t)
-	valid := task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Báo cáo", Due: "2026-12-01", Every: task.Weekly, Assignee: newParty(staff)}
+	valid := task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Việc", Due: "2026-12-01", Every: task.Weekly, Assignee: newParty(staff)}
 	undated := valid
 	undated.Due = ""
 	daily := valid

@@ -23,7 +23,7 @@ func TestTaskCommandsWorkOffline(t *testing.T) {
 	secretary.mustSucceed(err)
 	d.waitFor("it is there", func() bool {
 		v := d.Tasks.Board()
-		return len(v.AssignedToUser) == 1 && v.AssignedToUser[0].NeedsAction && v.AssignedToUser[0].Assigner.Name != ""
+		return len(v.AssignedToUser) == 1 && v.AssignedToUser[0].IsAssignee && v.AssignedToUser[0].Assigner.Name != ""
 	})
 	r.Stop()
 	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnOffline })

@@ -139,7 +139,8 @@ func TestGroupIsOneRowOfTheDocument(t *testing.T) {
 	list.All = nil
 	for i, state := range []task.State{task.Submitted, task.Confirmed, task.Open, task.Withdrawn, task.Accepted} {
 		name := "Thôn " + strconv.Itoa(i+1)
-		list.All = append(list.All, task.Task{ID: task.ID(name), Group: "g", Due: "2027-03-09", State: state, Assignee: task.Party{Name: name}})
+		member := task.Task{ID: task.ID(name), Group: "g", Due: "2027-03-09", State: state, Assignee: task.Party{Name: name}}
+		list.All = append(list.All, member)
 	}
 
 	body := list.Document().Body

@@ -15,7 +15,9 @@ func TestParseList(t *testing.T) {
 			{"\"Tết\" an toàn", "Công an", "", ""},
 		},
 		"BẢNG THEO DÕI\nSTT\tNgười giao\tNgày giao\tĐơn vị phối hợp\tNội dung thực hiện\tĐơn vị chủ trì\tThời hạn\tKết quả thực hiện\n" +
-			"(1)\t(2)\t(3)\t(4)\t(5)\n1\tChủ tịch\t1/1/2027\tThôn 2\tBáo cáo\tThôn 1\t5/1/2027\tXong": {{"Báo cáo", "Thôn 1", "5/1/2027", "Xong"}},
+			"(1)\t(2)\t(3)\t(4)\t(5)\n1\tChủ tịch\t1/1/2027\tThôn 2\tBáo cáo\tThôn 1\t5/1/2027\tXong": {
+			{"Báo cáo", "Thôn 1", "5/1/2027", "Xong"},
+		},
 		"Nội dung họp tháng\tĐơn vị quân sự\t5/1/2027": {{"Nội dung họp tháng", "Đơn vị quân sự", "5/1/2027", ""}},
 		"\"\n\t\n": {{"\"", "", "", ""}},
 	} {

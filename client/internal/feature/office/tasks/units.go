@@ -1,3 +1,5 @@
+//go:build !no_desk
+
 package tasks
 
 import (

@@ -330,7 +330,7 @@ func (v *assignTaskForm) submit() {
 	if v.details.isForSeveral {
 		draft.Assignee = ""
 		draft.Helpers = nil
-		draft.Assignees = tasks.DistinctParties(slices.Concat(draft.Assignees, namedParties(v.otherNames.Text())))
+		draft.Assignees = v.severalAssignees()
 	}
 
 	if why := v.missingInput(draft); why != "" && strings.TrimSpace(v.Field.Text()) != "" {

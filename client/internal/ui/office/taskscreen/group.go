@@ -67,7 +67,8 @@ func (v *groupPage) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{missingTaskState(v.data.IsLoading)}
 	if len(v.data.Members) > 0 {
 		objects = v.content()
-		header.Actions, header.Menu = v.buttonsAndMenu()
+		header.Actions = v.buttons()
+		header.Menu = v.menu()
 	}
 
 	banners := pane.BannerStack(v.Shell.StatusBanners(v.data.Status))
@@ -106,27 +107,16 @@ func (v *groupPage) content() []fyne.CanvasObject {
 	return objects
 }
 
-func isOwed(r tasks.TaskRow) bool      { return r.State != task.Submitted && !r.IsFinished() }
-func hasResult(r tasks.TaskRow) bool   { return r.State == task.Submitted || r.State == task.Confirmed }
-func isRepeating(r tasks.TaskRow) bool { return r.IsRepeating }
+func isOwed(r tasks.TaskRow) bool    { return r.State != task.Submitted && !r.IsFinished() }
+func hasResult(r tasks.TaskRow) bool { return r.State == task.Submitted || r.State == task.Confirmed }
 
 // those returns the tasks of the group that match, and for which the user acts as the assigner.
 func (v *groupPage) those(match func(tasks.TaskRow) bool) []tasks.TaskRow {
 	return slices.DeleteFunc(slices.Clone(v.data.Members), func(r tasks.TaskRow) bool { return !r.IsApprover || !match(r) })
 }
 
-// buttonsAndMenu returns the actions that apply to at least one task of the group.
-func (v *groupPage) buttonsAndMenu() (buttons []fyne.CanvasObject, menu []widget.MenuItem) {
-	add := func(key string, icon icons.Name, match func(tasks.TaskRow) bool, run func([]tasks.TaskRow)) {
-		if rows := v.those(match); len(rows) > 0 {
-			menu = append(menu, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: func() { run(rows) }})
-		}
-	}
-	add("task.group.tell", icons.Pencil, func(r tasks.TaskRow) bool { return isOwed(r) && r.Assignee.Person != "" }, v.tell)
-	add("task.group.set_due", icons.Clock, isOwed, v.setDue)
-	add("task.group.withdraw", icons.X, isOwed, v.withdraw)
-	add("task.repeat.stop", icons.RefreshCw, isRepeating, func(rows []tasks.TaskRow) { v.pageOf(rows).confirmStop(rows) })
-
+// buttons returns the actions on the results of the group.
+func (v *groupPage) buttons() (buttons []fyne.CanvasObject) {
 	if done := v.those(hasResult); len(done) > 0 {
 		save := func() { v.Shell.Download(protocol.GetGroupResults.At(string(done[0].ID)), "ket-qua.zip") }
 		buttons = append(buttons, widget.NewButton(i18n.T("task.group.download"), widget.ButtonTinted, save).WithIcon(icons.Download))
@@ -136,7 +126,7 @@ func (v *groupPage) buttonsAndMenu() (buttons []fyne.CanvasObject, menu []widget
 		label := i18n.T("task.group.confirm", len(submitted))
 		buttons = append(buttons, widget.NewButton(label, widget.ButtonFilled, confirm).WithIcon(icons.Check).WithDoubleTapGuard())
 	}
-	return buttons, menu
+	return buttons
 }
 
 // pageOf returns the page of the first of the tasks, without showing it. The forms of a group are those of that page.
@@ -150,31 +140,6 @@ func forEach(rows []tasks.TaskRow, act func(tasks.TaskRow) error) (err error) {
 		err = cmp.Or(err, act(r))
 	}
 	return err
-}
-
-func (v *groupPage) tell(rows []tasks.TaskRow) {
-	v.pageOf(rows).openForm(taskFormAction{labelTranslationKey: "task.group.tell", send: func(f *taskForm) error {
-		return forEach(rows, func(r tasks.TaskRow) error {
-			return v.Device.SubmitTask(task.Answer{Ref: task.Ref{Task: r.ID}, Message: tasks.NewMessage(f.comment())})
-		})
-	}})
-}
-
-func (v *groupPage) setDue(rows []tasks.TaskRow) {
-	v.pageOf(rows).openForm(taskFormAction{
-		labelTranslationKey: "task.group.set_due",
-		needsDate:           true,
-		commentOptional:     true,
-		send: func(f *taskForm) error {
-			return forEach(rows, func(r tasks.TaskRow) error { return v.Tasks.SetTaskDeadline(r.ID, f.model.dueDate, f.comment()) })
-		},
-	})
-}
-
-func (v *groupPage) withdraw(rows []tasks.TaskRow) {
-	action := withdrawAction(v.Env, rows, v.those(isRepeating))
-	action.labelTranslationKey = "task.group.withdraw"
-	v.pageOf(rows).openForm(action)
 }
 
 // progressLabel says how many assignees of a task's group have reported it as done.

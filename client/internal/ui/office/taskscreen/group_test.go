@@ -13,6 +13,7 @@ import (
 	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/app/apptest"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/server/servertest"
@@ -24,12 +25,17 @@ import (
 
 const hamletTask = "Báo cáo số hộ nghèo"
 
-// addHamlets adds three units. Only the first has somebody with an account.
+// addHamlets adds three hamlets, two of them below one parent. Only the first has somebody with an account.
 func addHamlets(r *apptest.Room) {
 	letUserAssign(r)
 	r.AddPerson(roster.Person{ID: "head", Name: "Vũ Thị Chi"})
 	r.ChangeRoster(roster.ChangeOrg{Change: org.Change{
-		Units:     []org.Unit{{ID: "h1", Name: "Thôn Một"}, {ID: "h2", Name: "Thôn Hai"}, {ID: "h3", Name: "Thôn Ba"}},
+		Units: []org.Unit{
+			{ID: "area", Name: "Khu Đông"},
+			{ID: "h1", Name: "Thôn Một"},
+			{ID: "h2", Name: "Thôn Hai", Parent: "area"},
+			{ID: "h3", Name: "Thôn Ba", Parent: "area"},
+		},
 		Positions: []org.Position{{Person: "head", Unit: "h1", Title: "Trưởng thôn"}},
 	}})
 }
@@ -63,6 +69,8 @@ func TestAssignARepeatingTaskToAllHamlets(t *testing.T) {
 		press(w, "task.give")
 		w.Type(hamletTask)
 		press(w, "task.several")
+		w.Choose(i18n.T("task.assignees"), i18n.T("task.all_below", "Khu Đông"))
+		w.ExpectText("Thôn Ba; Thôn Hai")
 		w.Choose(i18n.T("task.assignees"), i18n.T("task.all_of_kind", "thôn"))
 		w.Fill(i18n.T("task.other_names"), "Ông Tư; ; Ông Tư")
 		w.Choose(i18n.T("task.repeat"), i18n.T("task.repeat.month"))
@@ -229,5 +237,17 @@ func TestResultsOfAGroupDownloadTogether(t *testing.T) {
 			r.Must(err)
 			apptest.ExpectEqual(r, "the results that "+string(other)+" gets", len(group), 0)
 		}
+	})
+}
+
+func TestAgendaOffersTheTasksThatWereEnteredForItsChair(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishWithoutDocuments()
+		entered := assign("entered", apptest.Member, hamletTask, "2026-11-27")
+		entered.Assigner = task.Party{Person: apptest.Chair}
+		r.DoTask(apptest.Secretary, entered, assign("own", apptest.Member, theirTask, ""))
+		r.DoTask(apptest.Chair, assign("private", apptest.Member, askedTask, ""))
+
+		r.OpenDesk(agendascreen.TabAgenda).ExpectText(i18n.N("desk.review", 1))
 	})
 }

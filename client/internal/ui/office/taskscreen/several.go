@@ -1,3 +1,5 @@
+//go:build !no_desk
+
 package taskscreen
 
 import (
@@ -86,12 +88,13 @@ func choiceDetail(c tasks.Choice) string {
 	return c.Detail
 }
 
-// namedParties returns a person without an account for each name in a list that is separated by semicolons.
-func namedParties(names string) (out []task.Party) {
-	for name := range strings.SplitSeq(names, ";") {
+// severalAssignees returns the chosen people and units, and a person without an account for each typed name.
+func (v *assignTaskForm) severalAssignees() []task.Party {
+	all := slices.Clone(v.details.draft.Assignees)
+	for name := range strings.SplitSeq(v.otherNames.Text(), ";") {
 		if name = strings.TrimSpace(name); name != "" {
-			out = append(out, task.Party{Name: name})
+			all = append(all, task.Party{Name: name})
 		}
 	}
-	return out
+	return tasks.DistinctParties(all)
 }
