@@ -45,7 +45,7 @@ type (
 		AwaitedHandovers []AwaitedHandover `json:"awaited_handovers,omitempty"`
 		// UnitInvitations counts the upcoming invitations for which the caller's units, or those below them, have named nobody.
 		UnitInvitations int `json:"unit_invitations,omitempty"`
-		// Owed lists what the caller owes in meetings and polls, without other people (SPEC [N1]). A device derives the obligations of
+		// Owed lists what the caller owes in meetings and polls, without other people (SPEC [Z20]). A device derives the obligations of
 		// tasks from its own stream.
 		Owed []obligation.Obligation `json:"owed,omitempty"`
 		// Reminded has the time of each reminder, also of a task, that the caller has not opened yet.

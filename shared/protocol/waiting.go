@@ -8,7 +8,7 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// Endpoints for what people owe the caller, and for the notices about it. See [N5] to [N7].
+// Endpoints for what people owe the caller, and for the notices about it. See [Z24] to [Z26].
 const (
 	ListWaiting   Endpoint[None, Waiting]           = "GET /v1/waiting"
 	SendReminders Endpoint[ContactRequest, Waiting] = "POST /v1/waiting/reminders"

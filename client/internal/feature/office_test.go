@@ -11,9 +11,9 @@ import (
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/home/inbox"
+	"phonghop/client/internal/feature/home/owed"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/meeting/agenda/agendatest"
-	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/feature/official/officialdocs"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/reader/annotations"
@@ -57,9 +57,9 @@ func newOffice(t testing.TB, m *agendatest.Meeting, user meeting.PersonID) *offi
 	roll := rollcall.New(d)
 	floor := speakers.New(d)
 	official := officialdocs.New(d)
-	polls := consultations.New(d, desk)
 	calls := requests.New(d)
 	minute := minutes.New(d, noDrafts{})
+	debts := owed.New(d)
 
 	o.models = map[string]func() any{
 		"meetings":     func() any { return a.Meetings() },
@@ -70,7 +70,7 @@ func newOffice(t testing.TB, m *agendatest.Meeting, user meeting.PersonID) *offi
 			return inbox.Build(inbox.Sources{
 				Meetings: a.Meetings(),
 				Updates:  a.Updates(),
-				Polls:    polls.Register().Rows,
+				Owed:     debts.InMeetings(),
 				Official: official.Inbox(),
 			})
 		},

@@ -87,7 +87,8 @@ var pathsWithoutCredentials = []string{
 	"/v1/exports", "/v1/export-approvals", "/v1/room", "/v1/lists", "/v1/emblem", "/v1/groups", "/v1/halls", "/v1/rules", "/v1/days-off",
 	"/v1/organization", "/v1/mail", "/v1/backups", "/v1/recovery-sheet", "/v1/audit", "/v1/independent-lan", "/v1/file-states",
 	"/v1/service-accounts", "/v1/webhooks", "/v1/signature-trust", "/v1/timestamp-server", "/v1/signing-certificates", "/v1/sign-service",
-	"/v1/restored-files", "/v1/precedence", "/v1/handovers", "/certificate", "/installers",
+	"/v1/restored-files", "/v1/precedence", "/v1/handovers", "/certificate", "/installers", "/v1/sms", "/v1/waiting",
+	"/v1/owed", "/reply",
 }
 
 func TestEveryRouteIsClassifiedForGuests(t *testing.T) { // [H40b]

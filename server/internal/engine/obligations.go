@@ -58,7 +58,7 @@ func (t *Tasks) Obligations(ctx context.Context) ([]obligation.Obligation, error
 	if err != nil {
 		return nil, err
 	}
-	recent, err := t.log.Tasks(ctx, TaskFilter{ChangedSince: t.clock.Earliest().Add(-finishedTaskReviewPeriod)})
+	recent, err := t.log.Tasks(ctx, TaskFilter{ChangedSince: t.clock.Earliest().Add(-obligation.NewsPeriod)})
 	if err != nil {
 		return nil, err
 	}

@@ -136,13 +136,12 @@ func affectsSummary(s meeting.State, e meeting.Event) bool {
 	}
 
 	switch e.Body.(type) {
-	case meeting.VoteSeatChanged, meeting.VoterParticipated, meeting.VoteCast:
+	case meeting.VoteSeatChanged, meeting.VoterParticipated, meeting.VoteCast, meeting.VotersReminded:
 		return slices.ContainsFunc(s.Contents[e.Stream.Item].Votes, func(v meeting.Voting) bool {
 			return v.Plan.InAdvance && v.State == meeting.AcceptingBallots
 		})
 	case meeting.PageShown, meeting.PresenterSet, meeting.PresenterRequested, meeting.PresenterRequestCancelled,
 		meeting.FollowersRecalled, meeting.FollowersHeld,
-		meeting.VotersReminded,
 		meeting.PresenceRecorded, meeting.SeatAssigned, meeting.AnnouncementMade,
 		meeting.FloorRequested, meeting.FloorRequestCancelled, meeting.FloorRequestMoved, meeting.FloorGiven, meeting.SpeechEnded:
 		return false

@@ -298,7 +298,8 @@ func TestCorrectedInvitationReplacesTheUnsentOne(t *testing.T) { // [O8]
 	f.issue(invitationRef, 2)
 
 	pending, err := f.room.Services().Mail.ListPending(t.Context())
-	if err != nil || len(pending) != 1 || pending[0].ID != distribution.InviteesMailingID(testMeetingID, 2) || len(pending[0].Messages) != 3 {
+	if err != nil || len(pending) != 1 || pending[0].ID != distribution.InviteesMailingID(testMeetingID, 2) ||
+		len(pending[0].Messages) != 3 {
 		t.Errorf("%d mailings are queued, want only that of the second version; %v", len(pending), err)
 	}
 }

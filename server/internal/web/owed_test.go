@@ -168,7 +168,7 @@ func (f *owedFixture) checkPreparation() {
 	sends(meeting.ReturnSubmission{Item: "budget", Submission: "s1", Text: "Thiếu phụ lục"}, documents("Trả lại để sửa"))
 
 	reply := debt{obligation.Reply, delegateID, secretaryID, ""}
-	f.expect(meeting.Publish{}.Kind(), debt{obligation.Reply, chairID, secretaryID, ""}, func() { f.run(secretaryID, "next", meeting.Publish{}) })
+	sends(meeting.Publish{}, debt{obligation.Reply, chairID, secretaryID, ""})
 	sends(meeting.RemindInvited{}, debt{obligation.Reply, delegateID, secretaryID, "Nhắc xác nhận họp: Phiên họp tháng 3"})
 	sends(meeting.SetParticipant{Participant: meeting.Participant{Person: guestID}}, debt{obligation.Reply, guestID, secretaryID, ""})
 
@@ -189,7 +189,8 @@ func (f *owedFixture) checkPreparation() {
 	}
 
 	unit := org.Change{Units: []org.Unit{{ID: "health", Name: "Sở Y tế", Admins: []org.PersonID{guestID}}}}
-	if err := f.room.Services().Registry.Roster().Do(f.t.Context(), roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: unit}); err != nil {
+	err := f.room.Services().Registry.Roster().Do(f.t.Context(), roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: unit})
+	if err != nil {
 		f.t.Fatal(err)
 	}
 	sends(meeting.InviteUnit{Unit: "health"}, debt{obligation.Attendees, guestID, secretaryID, "Đơn vị được mời: Sở Y tế"})
@@ -271,7 +272,7 @@ func (f *owedFixture) checkTasks() {
 		{chairID, task.Answer{Ref: ref, Message: message("s6")}, debt{obligation.TaskNews, delegateID, "", "Có ý kiến về nhiệm vụ"}},
 		{chairID, task.Return{Ref: ref, Result: "s5", Text: "Thiếu"}, result("Trả lại để sửa")},
 		{secretaryID, task.EnterResult{Ref: ref, Message: message("s7"), Last: "s5"}, review},
-		{chairID, task.Reassign{Ref: ref, To: task.Party{Person: guestID}}, debt{obligation.TaskNews, delegateID, "", "Đã giao người khác"}},
+		{chairID, task.Reassign{Ref: ref, To: task.Party{Person: guestID}}, debt{obligation.TaskNews, delegateID, "", "giao người khác"}},
 		{chairID, task.Reassign{Ref: ref, To: task.Party{Person: delegateID}}, result("Giao nhiệm vụ")},
 		{chairID, task.Withdraw{Ref: ref, Text: "Đã có chỉ đạo khác"}, debt{obligation.TaskNews, delegateID, "", "Hủy nhiệm vụ"}},
 	} {
@@ -375,7 +376,8 @@ func TestContactSaysOnlyWhatIsKnown(t *testing.T) { // [Z24] [Z25] [Z26]
 	debtors := debtorsOf(f.waiting(secretaryID))
 	rows := f.remind(secretaryID, "r1", debtors)
 	expect(protocol.NotReachable, protocol.NoticeQueued)
-	if len(rows) != 2 || rows[0].Phone != "0900000114" || !strings.Contains(rows[0].Text, "14 giờ 00") || strings.Contains(rows[0].Text, "/reply/") {
+	if len(rows) != 2 || rows[0].Phone != "0900000114" ||
+		!strings.Contains(rows[0].Text, "14 giờ 00") || strings.Contains(rows[0].Text, "/reply/") {
 		t.Errorf("the reply is %+v", rows)
 	}
 

@@ -202,14 +202,14 @@ func TestQueuedRequestForOpinionFollowsTheConsultation(t *testing.T) { // [O17] 
 
 			sender.runCommand("plan", change)
 			f.restart(true)
-			f.wantEmails("chair")
-
-			if _, ok := change.(meeting.SetDocumentHandling); ok {
-				f.restart(true)
-				f.wantEmails("chair", "delegate")
-				f.wantLastEmail("Hạn trả lời", "sáp nhập")
-				f.wantLastEmail("Lấy ý kiến bằng văn bản\nKính gửi", "sáp nhập")
+			if _, ok := change.(meeting.SetDocumentHandling); !ok {
+				f.wantEmails("chair")
+				return
 			}
+
+			f.wantEmails("chair", "delegate")
+			f.wantLastEmail("Hạn trả lời", "sáp nhập")
+			f.wantLastEmail("Lấy ý kiến bằng văn bản: nội dung xem trong ứng dụng\nKính gửi", "sáp nhập")
 		})
 	}
 }

@@ -68,7 +68,7 @@ type (
 		// command is refused, so that a reply that was queued offline does not count for another day.
 		ExpectedStart time.Time `json:"expected_start,omitzero"`
 	}
-	// ReplyByLink is the server's command for an invitee who has used the link in their message (SPEC [N8]). Reply is Coming or Absent.
+	// ReplyByLink is the server's command for an invitee who has used the link in their message (SPEC [Z27]). Reply is Coming or Absent.
 	// LinkVersion is State.ReplyLinkVersion as the link has it.
 	ReplyByLink struct {
 		Reply       RSVPReply

@@ -203,7 +203,7 @@ func (m meetingSource) pollAnswers() []Obligation {
 	o.OwedTo = m.readers("", cmp.Or(m.Consultation.OnPaper.By, sent.By))
 	o.Due = m.Ends
 	o.Lapses = true
-	o.Occasion = Occasion{By: sent.By, At: sent.At}.orLaterReminder(m.RemindedAt)
+	o.Occasion = Occasion{At: sent.At}.orLaterReminder(m.RemindedAt) // an approver who is a member is asked like the others
 	return []Obligation{o}
 }
 

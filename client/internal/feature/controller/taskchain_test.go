@@ -195,7 +195,7 @@ func (c *taskScenario) reviewAtNextMeeting() {
 	for _, want := range []string{
 		"có 1 việc chưa kết thúc",
 		"tham mưu văn bản",
-		"Chưa tiếp nhận",
+		"Đang thực hiện",
 		"hoàn thiện phương án",
 		"15/02/2040",
 		"Đã hoàn thành",

@@ -14,6 +14,7 @@ import (
 	"phonghop/client/internal/ui/meeting/agendascreen"
 	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
@@ -26,6 +27,7 @@ import (
 //	/statistics/export
 //	/tasks/TASK
 //	/opinions/POLL
+//	/owed/OBLIGATION
 //	/meeting/MEETING[/tab/TAB]
 //	/meeting/MEETING/item/ITEM/document/DOCUMENT[/version/N][/page/N]
 //
@@ -137,7 +139,25 @@ func (a *App) openRequestedAddress() {
 	}
 }
 
+// openOwed opens what a notice links to, once the server has said whether it is still owed.
+func (a *App) openOwed(address string, id obligation.ID) {
+	if a.Device.SessionView().List.Epoch == "" {
+		a.pendingAddress = address
+		return
+	}
+
+	a.routeLoaded = true
+	a.routeToRestore = nil
+	a.skipAutoOpen = true
+	homescreen.OpenOwed(a.Env, id)
+}
+
 func (a *App) openAddress(address string) {
+	if id, isOwed := strings.CutPrefix(address, "/owed/"); isOwed {
+		a.openOwed(address, obligation.ID(id))
+		return
+	}
+
 	_, meetingID, _ := parseAddress(address)
 	place, id := parsePlace(address, meetingID)
 	isLoading := !a.Agenda.Meetings().Loaded && len(a.Shell.Views()) == 1 // the user's roles are not known yet

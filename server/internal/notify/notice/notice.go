@@ -172,11 +172,15 @@ func (s *Service) announce(ctx context.Context, o obligation.Obligation) error {
 
 	r = r.clone()
 	occasion := o.Occasion
+	if isCurrent && occasion.Cause == obligation.Reminded { // the reminder was for those who owed it then
+		occasion.Cause = obligation.Requested
+	}
+
 	key := s.keyOf(string(o.ID()), o.Version())
 	isReminder := occasion.Cause == obligation.Reminded
 	contents := map[roster.PersonID]content{}
 	for _, who := range newcomers {
-		isInvitation := occasion.Cause == obligation.Invited || occasion.Cause == obligation.Moved
+		isInvitation := o.Kind == obligation.Reply && !isReminder
 		if isInvitation || who == occasion.By || who == occasion.For || occasion.WaitsForMorning {
 			r.People[who] = contact{IsUntold: occasion.WaitsForMorning && who != occasion.By}
 			continue

@@ -88,6 +88,9 @@ var actionByCause = map[obligation.Cause]string{
 	obligation.Departed:    "Cần giao lại nhiệm vụ",
 }
 
+// withheldTitle takes the place of a title that may not leave the app.
+const withheldTitle = "nội dung xem trong ứng dụng"
+
 // line is an obligation in the words that may leave the app.
 type line struct {
 	entry
@@ -193,7 +196,7 @@ func (l *line) nameTask(names wording.Names, t task.Task) {
 	source := t.Source
 	isWithheld := source.Meeting != "" && (names.Title(l.state) == "" || (source.Item != "" && names.IsItemWithheld(l.state, source.Item)))
 	if isWithheld {
-		l.title = "nội dung xem trong ứng dụng"
+		l.title = withheldTitle
 	} else {
 		l.title = strings.TrimRight(l.obligation.Title, ".;")
 	}
@@ -208,14 +211,14 @@ func (l *line) nameTask(names wording.Names, t task.Task) {
 
 func (l *line) nameInMeeting(names wording.Names) {
 	state := l.state
-	l.title = names.Title(state)
+	l.title = cmp.Or(names.Title(state), withheldTitle)
 	l.link = "/owed/" + string(l.obligation.ID()) // its recipient may not see the meeting
 
 	switch {
 	case l.Official.Type != "":
 		l.nameOfficial(names)
 	case l.Item != "":
-		l.title = "nội dung xem trong ứng dụng"
+		l.title = withheldTitle
 		if !names.IsItemWithheld(state, l.Item) {
 			l.title = strings.TrimRight(l.obligation.Title, ".")
 		}

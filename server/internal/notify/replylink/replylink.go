@@ -1,4 +1,4 @@
-// Package replylink makes and checks the links with which an invitee replies without signing in (SPEC [N8]).
+// Package replylink makes and checks the links with which an invitee replies without signing in (SPEC [Z27]).
 //
 // A link is not stored. Its token is a tag of the meeting's ID, followed by an HMAC of the meeting, the person and
 // meeting.State.ReplyLinkVersion. So it names nobody, and it ends when the meeting moves.

@@ -1,5 +1,5 @@
 // Package wording decides what a message that leaves the app may name, and has the phrases that all such messages share. They pass through
-// other people's servers, so they never name a restricted item or a confidential document (SPEC [N2]).
+// other people's servers, so they never name a restricted item or a confidential document (SPEC [Z21]).
 package wording
 
 import (

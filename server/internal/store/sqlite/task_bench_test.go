@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/obligation"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 )
@@ -85,14 +86,18 @@ func BenchmarkTasks(b *testing.B) {
 				b.Fatal(err)
 			}
 
-			schedule := task.NewReminderSchedule(nil, 7*time.Hour, now)
-			var out []task.Reminder
+			schedule := obligation.NewSchedule(nil, now)
+			reminders := 0
 			for _, x := range decodeTasks(b, all) {
-				out = append(out, task.Reminders(x, task.DefaultReminderRules, schedule, now.AddDate(0, 0, -1), now)...)
+				for _, o := range obligation.OfTask(x) {
+					if schedule.Reminds(o, now.AddDate(0, 0, -1)) {
+						reminders++
+					}
+				}
 			}
 
-			if n := len(task.GroupRemindersByPerson(out)); n < 100 {
-				b.Fatal(n, "people are reminded")
+			if reminders < 100 {
+				b.Fatal(reminders, "reminders")
 			}
 
 			storeTime += time.Since(start)

@@ -14,7 +14,7 @@ import (
 )
 
 // replyPage lets an invitee reply without signing in. It shows nothing that the invitation does not have. Only its buttons change
-// anything, so a mail scanner may open it (SPEC [N8]).
+// anything, so a mail scanner may open it (SPEC [Z27]).
 var replyPage = newPageTemplate("reply", `<body><main class="narrow"><p class="help">{{.Title}}</p>
 {{if .Meeting}}<h1>{{.Meeting}}</h1><p>{{.Time}}{{with .Place}}<br>{{.}}{{end}}</p><h2>{{.Name}}</h2>
 {{with .Recorded}}<p class="done" role="status">{{$.T .}}</p>{{end}}

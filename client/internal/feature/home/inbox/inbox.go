@@ -193,7 +193,9 @@ func (s Sources) officialRows() (out []Row) {
 		if kind, ok := kindByStep[e.Step]; ok {
 			row := Row{Kind: kind, Source: e.MeetingTitle, Due: e.CommentsUntil, Official: e, Route: routeTo(e)}
 			row.Subject = obligation.Subject{Meeting: e.Meeting, Official: e.Ref}
-			row.IsReminded = slices.ContainsFunc(s.Owed, func(o obligation.Obligation) bool { return o.Subject == row.Subject && s.Reminded[o.ID()] })
+			row.IsReminded = slices.ContainsFunc(s.Owed, func(o obligation.Obligation) bool {
+				return o.Subject == row.Subject && s.Reminded[o.ID()]
+			})
 			out = append(out, row)
 		}
 	}
@@ -338,7 +340,9 @@ func (s Sources) taskRow(t *tasks.TaskRow) (row Row) {
 // isCovered reports whether another row already tells of the change that an update is about.
 func (s Sources) isCovered(e agenda.ReadingListEntry) bool {
 	if e.Kind == agenda.UpdateKindSchedule {
-		return slices.ContainsFunc(s.Owed, func(o obligation.Obligation) bool { return o.Kind == obligation.Reply && o.Meeting == e.MeetingID })
+		return slices.ContainsFunc(s.Owed, func(o obligation.Obligation) bool {
+			return o.Kind == obligation.Reply && o.Meeting == e.MeetingID
+		})
 	}
 
 	return e.Kind != agenda.UpdateKindItem && slices.ContainsFunc(s.Updates, func(other agenda.ReadingListEntry) bool {

@@ -49,7 +49,8 @@ func TestWhatIsNotForTheUserHasNoRow(t *testing.T) {
 }
 
 func TestReturnedTaskWaitsForItsAssignee(t *testing.T) {
-	returned := task.Task{State: task.Accepted, Assignee: task.Party{Person: "me"}, Instruction: task.Instruction{Kind: task.Returned{}.Kind()}}
+	returned := task.Task{State: task.Accepted, Assignee: task.Party{Person: "me"}}
+	returned.Instruction.Kind = task.Returned{}.Kind()
 	s := Sources{Tasks: tasks.Board{AssignedToUser: []tasks.TaskRow{{Task: returned}}}}
 	s.Meetings.Me.ID = "me"
 	if rows := Build(s); len(rows) != 1 || rows[0].Kind != ReworkTask {

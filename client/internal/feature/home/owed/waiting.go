@@ -138,9 +138,10 @@ func (o *Outcome) update(rows []protocol.WaitingRow) {
 
 // People returns one row for each person, in the order of Rows.
 func (o Outcome) People() (out []protocol.WaitingRow) {
+	isListed := map[[2]string]bool{}
 	for _, r := range o.Rows {
-		isListed := slices.ContainsFunc(out, func(other protocol.WaitingRow) bool { return other.Person == r.Person && other.Name == r.Name })
-		if !isListed {
+		if key := [2]string{string(r.Person), r.Name}; !isListed[key] {
+			isListed[key] = true
 			out = append(out, r)
 		}
 	}

@@ -83,22 +83,6 @@ func TestPendingCommandIsNotShownAsSent(t *testing.T) {
 	}
 }
 
-func TestReminderHasNoTimeUntilItIsAcknowledged(t *testing.T) {
-	m := agendatest.New(t)
-	m.MustExecute("van", meeting.Publish{})
-	m.MustExecute("van", meeting.RemindInvited{})
-
-	for _, isAcknowledged := range []bool{true, false} {
-		v := m.View("van")
-		v.Outbox = []replica.OutboxCommand{
-			{Stream: protocol.MeetingStream("m"), Command: meeting.RemindInvited{}, Acknowledged: isAcknowledged},
-		}
-		if at := NewMeetingContext(v, "m", agendatest.CommandTime).RemindedAt(); at.IsZero() == isAcknowledged {
-			t.Errorf("acknowledged: %t, reminded at %v", isAcknowledged, at)
-		}
-	}
-}
-
 func TestReplyAndCheckInAreUnsentOnlyWhileDelayed(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.Publish{})

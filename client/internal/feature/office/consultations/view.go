@@ -199,7 +199,8 @@ func BuildView(c agenda.MeetingContext) View {
 	out.SenderName = c.PersonName(s.Consultation.Sent.By)
 	out.Deadline = s.Ends
 	out.Reminded = c.RemindedAt(obligation.PollAnswer)
-	out.CanRemind = c.State.People[c.Me].HasRole(meeting.Secretary) || c.Me == cmp.Or(c.State.Consultation.OnPaper.By, c.State.Consultation.Sent.By)
+	approvedBy := cmp.Or(c.State.Consultation.OnPaper.By, c.State.Consultation.Sent.By)
+	out.CanRemind = c.State.People[c.Me].HasRole(meeting.Secretary) || c.Me == approvedBy
 	out.IsRestricted = s.IsRestrictedConsultation()
 	out.MeetingTitle, out.ItemNumber = nameSubject(c.View, out.Subject)
 

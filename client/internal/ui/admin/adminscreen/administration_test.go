@@ -149,7 +149,7 @@ func TestInboxLeadsAUnitsAdministratorToNameWhoAttends(t *testing.T) {
 		r.Do(apptest.Secretary, meeting.InviteUnit{Unit: "economy"})
 
 		w := r.Open(apptest.Member, laptop, apptest.Mouse)
-		w.Tap(i18n.T("inbox.name_attendees"))
+		w.Tap(i18n.T("inbox.name_attendees") + ": " + apptest.MeetingTitle)
 		w.ExpectText(i18n.JoinWithDots(i18n.T("units.name_attendees"), apptest.MeetingTitle), "Lưu Thị Hoài Ngân")
 	})
 }

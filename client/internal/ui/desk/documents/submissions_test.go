@@ -69,12 +69,11 @@ func TestRequestProposesThePresenterOrThePersonWhoWasAsked(t *testing.T) {
 	})
 }
 
-func TestEarlierReminderDoesNotConfirmANewOne(t *testing.T) {
+func TestReminderSaysWhetherItReachedTheSubmitter(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		draftMeeting(r)
-		r.Do(apptest.Secretary, askMember, meeting.RemindSubmitter{Item: digitalPlanID})
-		r.AdvanceClock(time.Hour)
-		reminded := i18n.T("approving.remind_done", "Phạm Văn Bình")
+		r.SetAddresses()
+		r.Do(apptest.Secretary, askMember)
 
 		w := openAgenda(r)
 		w.Tap(digitalPlanItem)
@@ -82,16 +81,11 @@ func TestEarlierReminderDoesNotConfirmANewOne(t *testing.T) {
 		w.Tap(i18n.T("approving.remind"))
 		submit(r, "first", "Tờ trình.pdf") // so the server sends no reminder
 		r.Reconnect()
-		w.ExpectNoText(reminded)
+		w.ExpectNoText(i18n.T("waiting.outcome", 1, 1))
 
 		r.Do(apptest.Member, meeting.WithdrawSubmission{Item: digitalPlanID, Submission: "first"})
-		for range 2 { // the server does not repeat a recent reminder
-			w.Tap(i18n.T("approving.remind"))
-			w.ExpectText(reminded)
-		}
-
-		if at := r.State().Secretariat[digitalPlanID].SubmissionRequest.RemindedAt; at.Before(apptest.StartTime.Add(time.Hour)) {
-			r.T.Errorf("the last reminder is of %v", at)
-		}
+		w.Tap(i18n.T("approving.remind"))
+		r.Wait(5 * time.Second)
+		w.ExpectText(i18n.T("waiting.outcome", 1, 1))
 	})
 }

@@ -54,9 +54,8 @@ func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
 		w.ExpectText(i18n.T("rsvp.counts", 2, 1, 1, 1), i18n.N("desk.unanswered", 1))
 
 		w.Tap(i18n.N("rsvp.remind", 1))
-		if r.State().RemindedAt.IsZero() {
-			r.T.Error("nobody was reminded")
-		}
+		w.ExpectText(i18n.T("waiting.outcome", 0, 1), guestName)
+		w.Act(w.Owed.DismissOutcome)
 
 		w.Tap(i18n.T("rsvp.copy_names"))
 		apptest.ExpectEqual(r, "the clipboard", fyne.CurrentApp().Clipboard().Content(), guestName+", Phó Giám đốc Sở\n")

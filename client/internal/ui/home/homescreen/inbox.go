@@ -140,7 +140,7 @@ func inboxCards(env shell.Env, rows []inbox.Row, today time.Time) (out []fyne.Ca
 	for _, r := range rows {
 		data := widget.CardData{ClampsTitle: true, Chips: inboxChips(r, today), ChipsBelow: env.Shell.IsCompact()}
 		if r.IsReminded {
-			data.Chips = append([]*widget.Chip{widget.NewChip(i18n.T("inbox.reminded"), widget.ChipWaiting).WithIcon(icons.Bell)}, data.Chips...)
+			data.Chips = slices.Insert(data.Chips, 0, widget.NewChip(i18n.T("inbox.reminded"), widget.ChipWaiting).WithIcon(icons.Bell))
 		}
 		if r.Official.Meeting != "" {
 			r.Title = display.OfficialName(r.Official.Row)
@@ -168,9 +168,7 @@ func inboxCards(env shell.Env, rows []inbox.Row, today time.Time) (out []fyne.Ca
 	return out
 }
 
-func lateText(due, today time.Time) string {
-	return i18n.N("inbox.late", max(int(today.Sub(due).Hours()/24), 0)+1)
-}
+func daysLate(due, today time.Time) int { return max(int(today.Sub(due).Hours()/24), 0) + 1 }
 
 // NotifyReminders shows a toast and a system notification for new reminders, unless it is night or a ballot is on the screen.
 func NotifyReminders(env shell.Env) {

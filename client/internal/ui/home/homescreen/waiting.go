@@ -124,8 +124,14 @@ func waitingCells(rows []protocol.WaitingRow, today time.Time) []table.Cell {
 		phone = i18n.Join("\n", phone, i18n.T("waiting.no_sms"))
 	}
 
-	grey := theme.SecondaryTextColor
-	return []table.Cell{{Text: name}, {Text: r.Unit, Color: grey}, {Text: what}, dueCell(r, today), contactCell(r.Contact, today), {Text: phone}}
+	return []table.Cell{
+		{Text: name},
+		{Text: r.Unit, Color: theme.SecondaryTextColor},
+		{Text: what},
+		dueCell(r, today),
+		contactCell(r.Contact, today),
+		{Text: phone},
+	}
 }
 
 // formatPhone groups the digits of a mobile number, so that it is easy to dial. The spaces do not break.

@@ -56,7 +56,8 @@ func TestSecretaryRemindsAllWhoAreLateWithOneClick(t *testing.T) { // [Z24] [Z25
 
 		w.Tap(i18n.T("waiting.copy"))
 		text := fyne.CurrentApp().Clipboard().Content()
-		if !strings.HasPrefix(text, "Kính gửi: Phạm Văn Bình\n") || !strings.Contains(text, lateTask) || strings.Contains(text, "tài liệu") {
+		if !strings.HasPrefix(text, "Kính gửi: Phạm Văn Bình\n") || !strings.Contains(text, lateTask) ||
+			strings.Contains(text, "tài liệu") {
 			r.T.Errorf("the text to paste is %q", text)
 		}
 
@@ -78,7 +79,8 @@ func TestReminderIsSeenOnlyOnceItIsOpened(t *testing.T) { // [Z26]
 		awaitLateWork(r)
 		row := func() protocol.WaitingRow { return apptest.Fetch(r, apptest.Chair, protocol.ListWaiting.At()).Rows[0] }
 		w := r.Open(apptest.Member)
-		apptest.Fetch(r, apptest.Chair, protocol.SendReminders.With(protocol.ContactRequest{ID: "r", Debtors: []protocol.Debtor{row().Debtor()}}))
+		request := protocol.ContactRequest{ID: "r", Debtors: []protocol.Debtor{row().Debtor()}}
+		apptest.Fetch(r, apptest.Chair, protocol.SendReminders.With(request))
 		r.Wait(2 * time.Second)
 		w.ExpectText(i18n.T("inbox.reminded"), i18n.N("inbox.reminders", 1))
 		apptest.ExpectEqual(r, "seen on the home screen", row().Contact.SeenAt.IsZero(), true)
