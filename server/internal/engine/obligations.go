@@ -118,7 +118,7 @@ func (t *Tasks) AwaitedBy(ctx context.Context, person roster.PersonID) ([]obliga
 	for _, x := range open {
 		follows := x.Parent == "" && t.catalog.isSecretaryOf(string(person), x.Source.Meeting)
 		for _, o := range t.obligationsOf([]task.Task{x}) {
-			if follows && o.Kind != obligation.TaskHelp && o.Kind != obligation.TaskNews {
+			if follows && o.Kind != obligation.TaskHelp && !o.Kind.IsNews() {
 				o.Secretaries = []roster.PersonID{person}
 			}
 			if !o.IsAwaitedBy(person) {

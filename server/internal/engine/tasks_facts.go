@@ -380,7 +380,12 @@ func (t *Tasks) Recur(ctx context.Context) error {
 		return err
 	}
 
-	for _, c := range task.DueRecurrences(repeating, t.DaysOff(), t.clock.Earliest()) {
+	due := task.DueRecurrences(repeating, t.DaysOff(), t.clock.Earliest())
+	if len(due) > 0 {
+		defer t.reconcileRemovedPeople() // a finished task does not know of removals
+	}
+
+	for _, c := range due {
 		c.Task = task.ID(uuid.NewString())
 		actor := task.Actor{OpenTasks: openByAssigner[c.Previous.Assigner.Person]}
 		err := t.executeByServer(ctx, actor, c)

@@ -107,7 +107,7 @@ func (f *owedFixture) expect(commandKind string, want debt, step func()) {
 	if want.notice != "" && !strings.Contains(letter, f.room.URL+"/#/") {
 		f.t.Errorf("%s: the notice has no link:\n%s", commandKind, letter)
 	}
-	if want.kind == obligation.TaskNews {
+	if want.kind.IsNews() {
 		return
 	}
 
@@ -272,7 +272,7 @@ func (f *owedFixture) checkTasks() {
 		{chairID, task.Answer{Ref: ref, Message: message("s6")}, debt{obligation.TaskNews, delegateID, "", "Có ý kiến về nhiệm vụ"}},
 		{chairID, task.Return{Ref: ref, Result: "s5", Text: "Thiếu"}, result("Trả lại để sửa")},
 		{secretaryID, task.EnterResult{Ref: ref, Message: message("s7"), Last: "s5"}, review},
-		{chairID, task.Reassign{Ref: ref, To: task.Party{Person: guestID}}, debt{obligation.TaskNews, delegateID, "", "giao người khác"}},
+		{chairID, task.Reassign{Ref: ref, To: task.Party{Person: guestID}}, debt{obligation.TaskRemoval, delegateID, "", "giao người"}},
 		{chairID, task.Reassign{Ref: ref, To: task.Party{Person: delegateID}}, result("Giao nhiệm vụ")},
 		{chairID, task.Withdraw{Ref: ref, Text: "Đã có chỉ đạo khác"}, debt{obligation.TaskNews, delegateID, "", "Hủy nhiệm vụ"}},
 	} {
@@ -448,6 +448,9 @@ func TestLinkRecordsOnlyAReply(t *testing.T) { // [Z27]
 		t.Errorf("a stand-in or a wrong token records %+v", reply())
 	}
 
+	longer := f.state("next").Description
+	longer.Ends = longer.Starts.Add(3 * time.Hour)
+	f.run(secretaryID, "next", meeting.Describe{Description: longer}) // no new invitation follows, so the link must last
 	f.restart(true)
 	for _, want := range []meeting.RSVPReply{meeting.Absent, meeting.Coming} {
 		f.useLink("POST", link, "reply="+string(want))
@@ -473,4 +476,24 @@ func TestLinkRecordsOnlyAReply(t *testing.T) { // [Z27]
 	}
 	f.room.AdvanceClock(moved.Starts.Sub(f.room.Now()))
 	expectExpired("at the start")
+}
+
+func TestUnitIsAskedForEachDateButNotForAPostponement(t *testing.T) { // [Z21]
+	f := newOwedFixture(t)
+	f.draftNextMeeting()
+	unit := org.Change{Units: []org.Unit{{ID: "health", Name: "Sở Y tế", Admins: []org.PersonID{guestID}}}}
+	err := f.room.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: unit})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	f.run(secretaryID, "next", meeting.Publish{}, meeting.InviteUnit{Unit: "health"})
+	plan := f.state("next").Description
+	for i, starts := range []time.Time{plan.Starts, plan.Starts.AddDate(0, 0, 1), plan.Starts, {}} {
+		plan.Starts = starts
+		f.run(secretaryID, "next", meeting.Describe{Description: plan})
+		if letter := f.room.DeliverNotices()[servertest.Guest]; (letter == "") != starts.IsZero() {
+			t.Errorf("date %d: %q", i, letter)
+		}
+	}
 }

@@ -224,9 +224,9 @@ func (d *decision) giveRSVP(c GiveRSVP) error {
 	return nil
 }
 
-// ReplyLinkVersion changes whenever the meeting is moved or a cancellation is taken back, which ends the links to reply.
+// ReplyLinkVersion changes whenever the start is moved or a cancellation is taken back, which ends the links to reply.
 func (s State) ReplyLinkVersion() string {
-	return fmt.Sprintf("%d/%d/%d", s.Starts.Unix(), s.Rescheduled.At.UnixMilli(), s.Reopened.Cancellations)
+	return fmt.Sprintf("%d/%d/%d", s.Starts.Unix(), s.Rescheduled.ReplacedStart.Unix(), s.Reopened.Cancellations)
 }
 
 // MayReplyByLink reports whether a person's link to reply works now.

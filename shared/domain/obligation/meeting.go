@@ -82,17 +82,19 @@ func (m meetingSource) replies() []Obligation {
 	o.Due = m.Starts
 	o.Lapses = true
 	o.Occasion.Cause = Invited
-	if !m.Rescheduled.At.IsZero() {
-		o.Occasion = Occasion{Cause: Moved, At: m.Rescheduled.At}
+	if !m.Rescheduled.ReplacedStart.IsZero() {
+		o.Occasion.Cause = Moved
 	}
-	o.Occasion = o.Occasion.orLaterReminder(m.RemindedAt)
+	if m.RemindedAt.After(m.Rescheduled.At) {
+		o.Occasion = Occasion{Cause: Reminded, At: m.RemindedAt}
+	}
 	return []Obligation{o}
 }
 
 func (m meetingSource) attendees() (out []Obligation) {
 	for _, unit := range slices.Sorted(maps.Keys(m.InvitedUnits)) {
 		invitation := m.InvitedUnits[unit]
-		if m.Phase != meeting.Published || len(invitation.Attendees) > 0 {
+		if m.Phase != meeting.Published || m.IsPostponed() || len(invitation.Attendees) > 0 {
 			continue
 		}
 
@@ -101,6 +103,7 @@ func (m meetingSource) attendees() (out []Obligation) {
 		o.OwedByName = invitation.Name // Current adds its administrators
 		o.IsShared = true
 		o.Due = m.Starts
+		o.Occasion.Count = int(m.Rescheduled.ReplacedStart.Unix() / 60) // so that a return to an earlier date is announced too
 		o.Lapses = true
 		out = append(out, o)
 	}

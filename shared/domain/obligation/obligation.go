@@ -47,7 +47,12 @@ const (
 	TaskDecision Kind = "task_decision" // on a question, a request, or an assignee who has left
 	// TaskNews is an instruction to people who owe nothing any more, such as a withdrawal. It has a notice, but no row and no reminder.
 	TaskNews Kind = "task_news"
+	// TaskRemoval is like TaskNews, for the assignee whom a reassignment has replaced.
+	TaskRemoval Kind = "task_removal"
 )
+
+// IsNews reports whether the kind only informs.
+func (k Kind) IsNews() bool { return k == TaskNews || k == TaskRemoval }
 
 // Subject identifies what an obligation is about. It has either a Task, or a Meeting and at most the fields that its Kind needs.
 type Subject struct {
@@ -85,7 +90,7 @@ type Occasion struct {
 	For PersonID `json:"for,omitempty"`
 	// At is zero if the state does not have the time.
 	At time.Time `json:"at,omitzero"`
-	// Count tells apart occasions of which the state has only a number.
+	// Count tells apart occasions whose time the state does not have.
 	Count int `json:"count,omitempty"`
 	// WaitsForMorning is true if the notice joins the next automatic reminder, and does not leave at once.
 	WaitsForMorning bool `json:"waits_for_morning,omitempty"`

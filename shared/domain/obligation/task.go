@@ -8,13 +8,13 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// NewsPeriod is how long an obligation of the kind TaskNews lasts.
+// NewsPeriod is how long an obligation lasts whose kind IsNews.
 const NewsPeriod = 7 * 24 * time.Hour
 
 // OfTask returns the obligations of a task as task.Task.AsOf gives it. It needs no history. They have no Secretaries, because those
 // follow from the task's meeting.
 func OfTask(t task.Task) []Obligation {
-	all := []Obligation{taskDecision(t), taskNews(t)}
+	all := []Obligation{taskDecision(t), taskNews(t), taskRemoval(t)}
 	switch {
 	case t.State == task.Submitted:
 		all = append(all, taskReview(t))
@@ -133,12 +133,22 @@ func taskNews(t task.Task) Obligation {
 
 	isWorkOver := t.IsFinished() || t.State == task.Submitted
 	isLaterMessage := o.Occasion.Cause == Message && isWorkOver && o.Occasion.At.After(t.Since)
-	switch n := len(t.FormerAssignees); {
-	case o.Occasion.Cause == Withdrawn, isLaterMessage:
+	if o.Occasion.Cause == Withdrawn || isLaterMessage {
 		o.OwedBy = unique(append(helpersOf(t), t.Assignee.Person)...)
-	case t.Instruction.Kind == task.Reassigned{}.Kind() && n > 0:
-		o.Occasion.Cause = Reassigned
-		o.OwedBy = unique(t.FormerAssignees[n-1])
 	}
+	return o
+}
+
+func taskRemoval(t task.Task) Obligation {
+	n := len(t.FormerAssignees)
+	if n == 0 {
+		return Obligation{}
+	}
+
+	o := aboutTask(TaskRemoval, t)
+	o.OwedBy = unique(t.FormerAssignees[n-1])
+	o.Occasion = Occasion{Cause: Reassigned, For: t.Assigner.Person, At: t.ReassignedAt}
+	o.Due = t.ReassignedAt.Add(NewsPeriod)
+	o.Lapses = true
 	return o
 }

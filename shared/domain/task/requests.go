@@ -205,6 +205,7 @@ func (b Reassigned) apply(t Task, step *HistoryStep) Task {
 	t.RewordedSinceReassignment = false
 	t.FormerAssignees = append(slices.Clip(t.FormerAssignees), t.Assignee.Person)
 	t.Assignee = b.To
+	t.ReassignedAt = step.At
 	t.Helpers = withoutPerson(t.Helpers, b.To.Person)
 	t.State = Open
 	t.Since = step.At

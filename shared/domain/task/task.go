@@ -257,6 +257,8 @@ type Task struct {
 	Result HistoryStep `json:"result,omitzero"`
 	// Instruction is the latest message, new due date, reassignment, return, refusal or withdrawal. It is zero if there was none.
 	Instruction Instruction `json:"instruction,omitzero"`
+	// ReassignedAt is the time of the latest reassignment, or zero.
+	ReassignedAt time.Time `json:"reassigned_at,omitzero"`
 	// Rules holds the reminder rules that the assigner set. Nil means that the room's rules apply.
 	Rules *ReminderRules `json:"rules,omitempty"`
 	// Steps holds the most recent entries of the task's history. The event log has the full history.

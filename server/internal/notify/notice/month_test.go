@@ -170,9 +170,16 @@ func TestMonthWithKillsAndAnOutageLosesNoNotice(t *testing.T) { // [Z22] [Z23]
 		}
 	})
 
+	// The reminders of 13 and 14 March leave on the 15th, without the lines that a later one repeats.
+	for _, day := range [][2]string{{"03-13", "03-14"}, {"03-13", "03-15"}, {"03-14", "03-15"}} {
+		maps.DeleteFunc(want, func(key string, _ int) bool {
+			return strings.Contains(key, day[0]) && !strings.Contains(key, "Giao") && want[strings.Replace(key, day[0], day[1], 1)] > 0
+		})
+	}
+
 	got, copies := o.notices()
 	if diff := cmp.Diff(want, got); diff != "" || copies != killsInFlight || len(want) < 150 {
-		t.Errorf("%d notices, and %d copies after %d kills during sending; difference from a calm month:\n%s", len(got), copies, killsInFlight, diff)
+		t.Errorf("%d notices; %d copies after %d kills in flight; against a calm month:\n%s", len(got), copies, killsInFlight, diff)
 	}
 
 	automatic := map[string]int{}
@@ -254,5 +261,39 @@ func TestAssignedTaskLeavesAtOnce(t *testing.T) { // [Z21]
 		case <-time.After(2 * time.Minute): // shorter than the job's interval
 			t.Fatal("the notice waits for the next poll")
 		}
+	}
+}
+
+func TestRemindersOfAnOutageArriveOnce(t *testing.T) { // [Z23]
+	o := newOffice(t)
+	o.assign(1, servertest.Delegate, o.Now().AddDate(0, 0, 1), "")
+	o.queue()
+	o.send()
+
+	o.AdvanceClock(9 * time.Hour)
+	for range 2 { // the deadline, and the day after it
+		o.AdvanceClock(24 * time.Hour)
+		o.queue()
+	}
+
+	o.send()
+	if got, _ := o.notices(); len(got) != 2 || got["delegate@hailam.gov.vn 2040-03-07 Nhắc nhiệm vụ: Việc số 1."] != 1 {
+		t.Errorf("the notices are %v", got)
+	}
+}
+
+func TestFormerAssigneeIsToldWhateverFollows(t *testing.T) { // [Z21]
+	o := newOffice(t)
+	ref := task.Ref{Task: "t1"}
+	o.assign(1, servertest.Delegate, o.Now().AddDate(0, 0, 20), "")
+	o.must(o.ExecuteTask(servertest.Secretary, task.Reassign{Ref: ref, To: task.Party{Person: servertest.Guest}}))
+	o.must(o.ExecuteTask(servertest.Secretary, task.SetDue{Ref: ref, Due: "2040-04-02"}))
+	o.queue()
+	o.must(o.ExecuteTask(servertest.Secretary, task.Reassign{Ref: ref, To: task.Party{Person: servertest.Chair}}))
+
+	o.send()
+	all := o.SMTPServer.Messages()
+	if len(all) != 1 || !strings.HasPrefix(all[0].To, servertest.Delegate) || !strings.HasPrefix(servertest.EmailText(all[0]), "Đã giao") {
+		t.Errorf("%d e-mails: %+v", len(all), all)
 	}
 }

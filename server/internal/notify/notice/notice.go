@@ -172,7 +172,7 @@ func (s *Service) announce(ctx context.Context, o obligation.Obligation) error {
 
 	r = r.clone()
 	occasion := o.Occasion
-	if isCurrent && occasion.Cause == obligation.Reminded { // the reminder was for those who owed it then
+	if isCurrent { // a reminder or a message was for those who owed it then
 		occasion.Cause = obligation.Requested
 	}
 
@@ -239,10 +239,11 @@ func (s *Service) remind(ctx context.Context, key string, from roster.PersonID, 
 
 	contents := map[roster.PersonID]content{}
 	changes := s.ledger.newChanges()
+	now := s.Registry.Now()
 	for _, r := range due {
-		contents[r.to] = content{Entries: append(contents[r.to].Entries, r.entry), From: from, IsAutomatic: from == ""}
+		contents[r.to] = content{Entries: append(contents[r.to].Entries, r.entry), From: from, IsAutomatic: from == "", Key: key, At: now}
 		changes.edit(r.obligation, r.to, func(c *contact) {
-			c.NoticeAt = s.Registry.Now()
+			c.NoticeAt = now
 			c.Key = key
 			c.IsReminder = r.entry.Cause == obligation.Reminded
 			c.IsUntold = false

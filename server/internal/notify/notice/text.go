@@ -33,6 +33,9 @@ type content struct {
 	// From is the sender, or "" if the state does not have one.
 	From        roster.PersonID `json:"from,omitempty"`
 	IsAutomatic bool            `json:"is_automatic,omitempty"`
+	// Key and At are those of an automatic reminder's contacts in the ledger.
+	Key string    `json:"key,omitempty"`
+	At  time.Time `json:"at,omitzero"`
 }
 
 func (c content) isReminder() bool { return c.IsAutomatic || c.Entries[0].Cause == obligation.Reminded }
@@ -74,6 +77,7 @@ var phrasesByKind = map[obligation.Kind]phrases{
 	obligation.TaskHelp:        {"Giao phối hợp", "phối hợp", "phối hợp thực hiện và theo dõi"},
 	obligation.TaskReview:      {"Có kết quả nhiệm vụ", "xác nhận kết quả", "xem và xác nhận kết quả"},
 	obligation.TaskDecision:    {"Có đề nghị về nhiệm vụ", "trả lời đề nghị", "xem và trả lời"},
+	obligation.TaskRemoval:     {"Nhiệm vụ", "nhiệm vụ", "xem các việc còn lại"},
 	obligation.TaskNews:        {"Nhiệm vụ", "nhiệm vụ", "xem chi tiết"},
 }
 
@@ -121,7 +125,7 @@ func (l line) action(isShort bool) string {
 func (l line) heading() string { return wording.Heading(l.action(false), l.title) }
 
 // hasDeadline is false for a notice that only informs.
-func (l line) hasDeadline() bool { return !l.obligation.Due.IsZero() && l.Kind != obligation.TaskNews }
+func (l line) hasDeadline() bool { return !l.obligation.Due.IsZero() && !l.Kind.IsNews() }
 
 // deadline returns the sentence with the deadline, or "". It has no word such as "today", because the message may arrive later.
 func (l line) deadline() string {
@@ -204,7 +208,7 @@ func (l *line) nameTask(names wording.Names, t task.Task) {
 	if source.Title != "" && !isWithheld {
 		l.details = append(l.details, "Theo "+strings.TrimRight(source.Title, ".")+".")
 	}
-	if l.IsEscalation || (l.Kind != obligation.TaskResult && l.Kind != obligation.TaskNews) {
+	if l.IsEscalation || (l.Kind != obligation.TaskResult && !l.Kind.IsNews()) {
 		l.details = append(l.details, "Chủ trì: "+t.Assignee.Name+".")
 	}
 }
@@ -305,7 +309,7 @@ func (s *Service) write(ctx context.Context, m *sendqueue.Message, _ []sendqueue
 		return nil //nolint:nilerr // not a notice
 	}
 
-	lines, err := s.linesFor(ctx, m.Person, stored.Notice.Entries)
+	lines, err := s.linesFor(ctx, m.Person, stored.Notice)
 	if err != nil {
 		return err
 	}
@@ -344,9 +348,9 @@ func (s *Service) write(ctx context.Context, m *sendqueue.Message, _ []sendqueue
 	return nil
 }
 
-// linesFor returns the lines of those entries that still concern a person.
-func (s *Service) linesFor(ctx context.Context, who roster.PersonID, entries []entry) (out []line, err error) {
-	for _, e := range entries {
+// linesFor returns the lines that still concern a person. After an outage, an automatic reminder omits what a later notice has too.
+func (s *Service) linesFor(ctx context.Context, who roster.PersonID, c content) (out []line, err error) {
+	for _, e := range c.Entries {
 		l, ok, err := s.findLine(ctx, e)
 		if err != nil {
 			return nil, err
@@ -356,7 +360,13 @@ func (s *Service) linesFor(ctx context.Context, who roster.PersonID, entries []e
 		if e.IsEscalation {
 			people = l.obligation.OwedTo
 		}
-		if ok && slices.Contains(people, who) {
+
+		r, _ := s.ledger.recordOf(l.obligation)
+		latest := r.People[who]
+		isReminder := e.IsEscalation || e.Cause == obligation.Reminded
+		isSuperseded := c.IsAutomatic && isReminder && latest.Key != c.Key && latest.NoticeAt.After(c.At)
+		concerns := slices.Contains(people, who) || e.Kind == obligation.TaskRemoval // it names only the last former assignee
+		if ok && concerns && !isSuperseded {
 			out = append(out, l)
 		}
 	}

@@ -16,12 +16,16 @@ func (s *Service) isHeld() bool { return s.Hold != nil && s.Hold.HoldsMail() }
 
 // HeldCount returns how many messages wait for Release.
 func (s *Service) HeldCount(ctx context.Context) (n int, err error) {
-	if !s.isHeld() || !s.Enabled() {
+	if !s.isHeld() {
 		return 0, nil
 	}
 	all, err := s.Store.ListPending(ctx)
 	for _, m := range all {
-		n += len(m.Messages)
+		for _, message := range m.Messages {
+			if s.HasChannel(message.Channel) {
+				n++
+			}
+		}
 	}
 	return n, err
 }

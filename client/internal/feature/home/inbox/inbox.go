@@ -312,7 +312,7 @@ func (s Sources) taskRows() (out []Row) {
 
 func (s Sources) taskRow(t *tasks.TaskRow) (row Row) {
 	for _, o := range obligation.OfTask(t.Task) {
-		if row.Kind == (Kind{}) && o.IsOwedBy(s.Meetings.Me.ID) {
+		if row.Kind == (Kind{}) && !o.Kind.IsNews() && o.IsOwedBy(s.Meetings.Me.ID) {
 			row = s.rowOf(o)
 		}
 	}

@@ -124,7 +124,7 @@ func (svc *Service) MarkSeen(subject obligation.Subject) {
 	var ids []obligation.ID
 	svc.mu.Lock()
 	for _, o := range owed {
-		if o.Subject != subject || o.Kind == obligation.TaskNews || v.ConnState != session.ConnLive {
+		if o.Subject != subject || o.Kind.IsNews() || v.ConnState != session.ConnLive {
 			continue
 		}
 

@@ -129,7 +129,7 @@ func waitingCells(rows []protocol.WaitingRow, today time.Time) []table.Cell {
 		{Text: r.Unit, Color: theme.SecondaryTextColor},
 		{Text: what},
 		dueCell(r, today),
-		contactCell(r.Contact, today),
+		contactCell(weakestContact(rows), today),
 		{Text: phone},
 	}
 }
@@ -165,6 +165,39 @@ var contactKeys = map[protocol.ContactState]string{
 	protocol.NoticeQueued: "waiting.queued",
 	protocol.NoticeSeen:   "waiting.seen",
 	protocol.Called:       "waiting.called",
+}
+
+// weakestContact returns the contact that says least, so that a row claims nothing that is true of only some of its people.
+func weakestContact(rows []protocol.WaitingRow) protocol.Contact {
+	return slices.MinFunc(rows, func(a, b protocol.WaitingRow) int {
+		x, _, _ := a.Contact.State()
+		y, _, _ := b.Contact.State()
+		return int(x - y)
+	}).Contact
+}
+
+// newCalledButton returns the button that records a call. If the rows have several people, it asks which of them was called.
+func newCalledButton(env shell.Env, rows []protocol.WaitingRow) (button *widget.Button) {
+	people := owed.Outcome{Rows: rows}.People()
+	menu := input.Menu{OnPicked: func(i int) {
+		called := slices.DeleteFunc(slices.Clone(rows), func(r protocol.WaitingRow) bool {
+			return i < len(people) && (r.Person != people[i].Person || r.Name != people[i].Name)
+		})
+		env.Owed.RecordCalls(called, env.Shell.Host.Lifecycle.MainThreadCallback(env.Shell.ShowCommandResult))
+	}}
+	for _, r := range people {
+		menu.Options = append(menu.Options, input.MenuOption{Label: r.Name, Detail: formatPhone(r.Phone)})
+	}
+	menu.Options = append(menu.Options, input.MenuOption{Label: i18n.T("waiting.called_all", len(people))})
+
+	button = widget.NewButton(i18n.T("waiting.called"), widget.ButtonPlain, func() {
+		if len(people) == 1 {
+			menu.OnPicked(0)
+		} else {
+			menu.ShowBelow(button)
+		}
+	})
+	return button
 }
 
 // contactCell describes the latest notice. If that is only in the app, an earlier call or sighting says more.
@@ -219,8 +252,7 @@ func (w *waitingSection) buildActions() []fyne.CanvasObject {
 		return []fyne.CanvasObject{remind(i18n.N("waiting.remind_all", len(owed.Outcome{Rows: w.all}.People())), w.all)}
 	}
 
-	called := widget.NewButton(i18n.T("waiting.called"), widget.ButtonPlain, func() { w.Owed.RecordCalls(selected, w.showResult()) })
-	out := []fyne.CanvasObject{remind(i18n.T("waiting.remind"), selected), called}
+	out := []fyne.CanvasObject{remind(i18n.T("waiting.remind"), selected), newCalledButton(w.Env, selected)}
 
 	isOther := func(r protocol.WaitingRow) bool { return r.Obligation.Kind != obligation.Reply }
 	switch {
@@ -234,16 +266,13 @@ func (w *waitingSection) buildActions() []fyne.CanvasObject {
 	return out
 }
 
-func (w *waitingSection) showResult() func(error) {
-	return w.Shell.Host.Lifecycle.MainThreadCallback(w.Shell.ShowCommandResult)
-}
-
 func (w *waitingSection) remind(rows []protocol.WaitingRow) {
 	isChosen := map[protocol.Debtor]bool{}
 	for _, r := range rows {
 		isChosen[r.Debtor()] = true
 	}
-	w.Owed.Remind(func(r protocol.WaitingRow) bool { return isChosen[r.Debtor()] }, w.showResult())
+	done := w.Shell.Host.Lifecycle.MainThreadCallback(w.Shell.ShowCommandResult)
+	w.Owed.Remind(func(r protocol.WaitingRow) bool { return isChosen[r.Debtor()] }, done)
 }
 
 // askForReply records one reply to an invitation for all the rows. The meeting's page has the form with a reason and a stand-in.
@@ -341,10 +370,7 @@ func buildOutcome(env shell.Env, outcome owed.Outcome) fyne.CanvasObject {
 	}
 
 	if unreached := outcome.Unreached(); len(unreached) > 0 {
-		done := env.Shell.Host.Lifecycle.MainThreadCallback(env.Shell.ShowCommandResult)
-		buttons := widget.NewWrappingRow(8, widget.NewButton(i18n.T("waiting.called"), widget.ButtonPlain, func() {
-			env.Owed.RecordCalls(unreached, done)
-		}))
+		buttons := widget.NewWrappingRow(8, newCalledButton(env, unreached))
 		if text := outcome.TextForChat(); text != "" {
 			buttons.Add(widget.NewButton(i18n.T("waiting.copy"), widget.ButtonTinted, func() {
 				input.CopyText(text)

@@ -123,3 +123,24 @@ func TestLinkOfANoticeOpensItsPlace(t *testing.T) { // [Z21]
 		w.ExpectText(i18n.T("inbox.no_longer_owed"))
 	})
 }
+
+func TestRowOfAGroupClaimsOnlyWhatIsTrueOfAll(t *testing.T) { // [Z24]
+	apptest.Run(t, func(r *apptest.Room) {
+		for _, who := range []roster.PersonID{apptest.Member, apptest.Reporter, apptest.Chair} {
+			assign := task.Assign{Ref: task.Ref{Task: task.ID(who)}, Description: "Báo cáo", Assignee: task.Party{Person: who}, Group: "g"}
+			r.DoTask(apptest.Secretary, assign)
+		}
+		r.DoTask(apptest.Chair, task.Submit{Ref: task.Ref{Task: task.ID(apptest.Chair)}, Message: task.Message{Step: "s"}})
+		r.DeliverNotices()
+
+		const row = "1/3 đã nộp · Nhiệm vụ: Báo cáo"
+		w := r.Open(apptest.Secretary, apptest.Mouse, apptest.Size(1366, 768))
+		w.TickRows(row)
+		w.Tap(i18n.T("waiting.called"))
+		w.Tap("Phạm Văn Bình")
+		w.ExpectRow(row, i18n.T("waiting.not_reachable"))
+		for _, got := range apptest.Fetch(r, apptest.Secretary, protocol.ListWaiting.At()).Rows {
+			apptest.ExpectEqual(r, "the call to "+got.Name, !got.Contact.CalledAt.IsZero(), got.Person == apptest.Member)
+		}
+	})
+}
