@@ -381,7 +381,8 @@ func TestContactSaysOnlyWhatIsKnown(t *testing.T) { // [Z24] [Z25] [Z26]
 		t.Errorf("the reply is %+v", rows)
 	}
 
-	f.remind(secretaryID, "r2", debtors) // a second click
+	f.room.AdvanceClock(50 * time.Minute)
+	f.remind(secretaryID, "r2", debtors) // too soon
 	f.room.AdvanceClock(time.Hour)
 	f.remind(secretaryID, "r1", debtors) // a retry
 	f.room.SetMailServerDown(false)

@@ -28,6 +28,7 @@ type contact struct {
 	NoticeAt   time.Time `json:"notice_at,omitzero"`
 	Key        string    `json:"key,omitempty"`
 	IsReminder bool      `json:"is_reminder,omitempty"`
+	IsManual   bool      `json:"is_manual,omitempty"` // a person sent the reminder
 	// IsUntold means that the first notice waits for the morning.
 	IsUntold bool            `json:"is_untold,omitempty"`
 	SeenAt   time.Time       `json:"seen_at,omitzero"`

@@ -246,6 +246,7 @@ func (s *Service) remind(ctx context.Context, key string, from roster.PersonID, 
 			c.NoticeAt = now
 			c.Key = key
 			c.IsReminder = r.entry.Cause == obligation.Reminded
+			c.IsManual = from != ""
 			c.IsUntold = false
 		})
 	}

@@ -19,8 +19,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// minReminderInterval keeps a double click, or two secretaries at once, from sending a person two reminders.
-const minReminderInterval = time.Minute
+// minReminderInterval keeps a double click, two secretaries or an impatient colleague from sending a person one reminder after another.
+const minReminderInterval = time.Hour
 
 // Owed returns the values of protocol.Meetings.Owed and Reminded for a person.
 func (s *Service) Owed(who roster.PersonID) (owed []obligation.Obligation, reminded map[obligation.ID]time.Time) {
@@ -164,11 +164,19 @@ func (s *Service) Remind(ctx context.Context, caller roster.PersonID, request pr
 	}
 
 	key := s.keyOf("reminder", string(caller), request.ID)
+	deliveries := s.newDeliveryCache()
 	var due []reminder
 	for _, d := range debts {
 		r, _ := s.ledger.recordOf(d.Obligation)
 		last := r.People[d.person]
-		wasJustReminded := last.IsReminder && s.Registry.Now().Sub(last.NoticeAt).Abs() < minReminderInterval
+		sent, err := deliveries.latest(ctx, last.Key, d.person)
+		if err != nil {
+			return protocol.Waiting{}, err
+		}
+
+		// A reminder that could not leave may be repeated at once, for example with a corrected address.
+		hasLeft := slices.ContainsFunc(sent, func(x sendqueue.Delivery) bool { return x.State != sendqueue.Refused })
+		wasJustReminded := hasLeft && last.IsManual && s.Registry.Now().Sub(last.NoticeAt).Abs() < minReminderInterval
 		if last.Key != key && !wasJustReminded {
 			due = append(due, reminder{d.Obligation, d.person, entryOf(d.Obligation, obligation.Reminded)})
 		}
@@ -222,7 +230,7 @@ func (s *Service) describe(ctx context.Context, debts []debt) (out protocol.Wait
 	room := s.Registry.Roster().State()
 	now := s.Registry.Now()
 	sendsSMS := s.Queue.HasChannel(protocol.BySMS)
-	deliveries := deliveryCache{queue: s.Queue, byKey: map[string]map[roster.PersonID][]sendqueue.Delivery{}}
+	deliveries := s.newDeliveryCache()
 	for _, d := range debts {
 		person := room.People[d.person]
 		row := protocol.WaitingRow{
@@ -278,6 +286,10 @@ func (s *Service) contactOf(ctx context.Context, d debt, cache deliveryCache) (p
 type deliveryCache struct {
 	queue *sendqueue.Service
 	byKey map[string]map[roster.PersonID][]sendqueue.Delivery
+}
+
+func (s *Service) newDeliveryCache() deliveryCache {
+	return deliveryCache{queue: s.Queue, byKey: map[string]map[roster.PersonID][]sendqueue.Delivery{}}
 }
 
 // latest returns the deliveries of a person's latest message under a key that was not replaced. The key may be "".
