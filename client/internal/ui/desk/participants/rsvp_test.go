@@ -55,7 +55,7 @@ func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
 
 		w.Tap(i18n.N("rsvp.remind", 1))
 		w.ExpectText(i18n.T("waiting.outcome", 0, 1), guestName)
-		w.Act(w.Owed.DismissOutcome)
+		w.Act(w.Shell.Env().Owed.DismissOutcome)
 
 		w.Tap(i18n.T("rsvp.copy_names"))
 		apptest.ExpectEqual(r, "the clipboard", fyne.CurrentApp().Clipboard().Content(), guestName+", Phó Giám đốc Sở\n")
