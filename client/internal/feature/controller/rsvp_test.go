@@ -49,6 +49,8 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	guest.signIn(r, servertest.Delegate, false)
 	guest.waitFor("the invitation", func() bool { return findUpcomingMeetingRow(guest, id).Invitation.NeedsAnswer() })
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RemindInvited{}))
+	secretary.waitFor("the command", func() bool { return secretary.Device.SessionView().PendingCommandCount == 0 })
+	r.DeliverNotices()
 	guest.waitFor("the reminder", func() bool { return findUpcomingMeetingRow(guest, id).Invitation.Reminded })
 	guest.mustSucceed(guest.Agenda.AnswerInvitation(id, meeting.GiveRSVP{
 		Reply:    meeting.SendsSubstitute,

@@ -56,6 +56,7 @@ func TestAcceptInvitation(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		invite(r)
 		r.Do(apptest.Secretary, meeting.RemindInvited{})
+		r.DeliverNotices()
 		w := openMeeting(r, apptest.Member)
 		w.ExpectSnapshot("agenda-invited-vi")
 

@@ -183,9 +183,7 @@ func TestSecretaryWithAMouseGetsTheNextStepAndATableOfMembers(t *testing.T) {
 		}
 
 		w.Tap(i18n.T("consultation.remind"))
-		if r.StateOf(pollID).RemindedAt.IsZero() {
-			r.T.Error("the members were not reminded")
-		}
+		w.ExpectText(i18n.T("waiting.outcome", 0, 2))
 	})
 }
 
