@@ -61,7 +61,7 @@ func (h *Handler) Enabled(ctx context.Context, level slog.Level) bool {
 // Handle implements slog.Handler.
 func (h *Handler) Handle(ctx context.Context, r slog.Record) error {
 	if r.Level >= slog.LevelWarn {
-		h.buffer.add(h.newEntry(r))
+		defer h.buffer.add(h.newEntry(r)) // last, so that a line in the buffer is already in the log
 	}
 	if !h.next.Enabled(ctx, r.Level) {
 		return nil
