@@ -20,7 +20,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// PathPrefix, followed by a token, is the path of a link.
+// PathPrefix is the start of a link's path. The token follows.
 const PathPrefix = "/reply/"
 
 // The lengths of a token's parts, in bytes. Both are multiples of 3, so each part has its own base64 letters.

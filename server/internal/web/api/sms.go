@@ -52,9 +52,9 @@ func (h *RoomHandler) sendTestSMS(r httpx.Request, body protocol.MailTest) (out 
 	}
 
 	if f := h.SMS.SendTest(r.Context(), to); f != nil {
-		return protocol.MailTestResult{Code: f.Code, ServerReply: f.ServerReply}, nil
+		out = protocol.MailTestResult{Code: f.Code, ServerReply: f.ServerReply}
+	} else {
+		h.Mail.RetryNow()
 	}
-
-	h.Mail.RetryNow()
 	return out, nil
 }

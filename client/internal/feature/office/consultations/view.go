@@ -175,6 +175,11 @@ func (v View) IsDraft() bool {
 	return v.Stage == meeting.StageDraft || v.Stage == meeting.StageReturned
 }
 
+// waitsForAnswers reports whether a participant is a secretary of the consultation, or the leader who approved it.
+func waitsForAnswers(s meeting.State, p meeting.Participant) bool {
+	return p.HasRole(meeting.Secretary) || p.Person == cmp.Or(s.Consultation.OnPaper.By, s.Consultation.Sent.By)
+}
+
 // BuildView returns the view of the consultation in c.
 func BuildView(c agenda.MeetingContext) View {
 	s := c.State
@@ -199,8 +204,7 @@ func BuildView(c agenda.MeetingContext) View {
 	out.SenderName = c.PersonName(s.Consultation.Sent.By)
 	out.Deadline = s.Ends
 	out.Reminded = c.RemindedAt(obligation.PollAnswer)
-	approvedBy := cmp.Or(c.State.Consultation.OnPaper.By, c.State.Consultation.Sent.By)
-	out.CanRemind = c.State.People[c.Me].HasRole(meeting.Secretary) || c.Me == approvedBy
+	out.CanRemind = waitsForAnswers(s, me)
 	out.IsRestricted = s.IsRestrictedConsultation()
 	out.MeetingTitle, out.ItemNumber = nameSubject(c.View, out.Subject)
 

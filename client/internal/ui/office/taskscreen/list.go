@@ -318,12 +318,12 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 		add(i18n.T("task.no_giver"), waiting, icons.Users)
 	}
 
-	switch {
-	case r.State == task.Confirmed:
+	switch r.State {
+	case task.Confirmed:
 		add(i18n.T("task.confirmed"), widget.ChipPositive, icons.Check)
-	case r.State == task.Withdrawn:
+	case task.Withdrawn:
 		add(i18n.T("task.withdrawn"), widget.ChipNeutral, icons.X)
-	case r.State == task.Submitted:
+	case task.Submitted:
 		add(i18n.T("task.handed_in"), waiting, icons.Send)
 	}
 
