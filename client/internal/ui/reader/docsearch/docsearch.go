@@ -4,6 +4,7 @@ package docsearch
 import (
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -150,8 +151,14 @@ func (f *SearchPanel) Reset() {
 	f.shell.Update()
 }
 
+// quotationMarks may enclose a query.
+const quotationMarks = `"“”`
+
 // FocusQueryField moves the keyboard focus to the search field.
-func (f *SearchPanel) FocusQueryField() { f.shell.Window.Canvas().Focus(f.QueryField.Focusable()) }
+func (f *SearchPanel) FocusQueryField() {
+	f.shell.Window.Canvas().Focus(f.QueryField.Focusable())
+	f.QueryField.SetTextAndSelectAll(f.QueryField.Text())
+}
 
 // GoToAdjacentHit moves to the next or previous hit, wrapping around.
 func (f *SearchPanel) GoToAdjacentHit(delta int) {
@@ -307,7 +314,7 @@ func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 	case v.HitCount == 0 && len(v.Own) > 0:
 		say(i18n.N("search.hits", len(v.Own)))
 	case v.HitCount == 0:
-		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleBody))
+		out = append(out, widget.NewText(i18n.T("search.none", strings.Trim(v.Phrase, quotationMarks)), widget.StyleBody))
 	case v.HasMore:
 		say(i18n.T("search.first", v.HitCount))
 	default:
@@ -362,7 +369,7 @@ func (f *SearchPanel) NavigationBar(narrow bool) fyne.CanvasObject {
 		text = i18n.N("search.hits", f.View.HitCount)
 	}
 	if !narrow {
-		text = "“" + f.View.Phrase + "” · " + text
+		text = "“" + strings.Trim(f.View.Phrase, quotationMarks) + "” · " + text
 	}
 
 	button := func(icon icons.Name, key string, onTapped func()) fyne.CanvasObject {

@@ -50,10 +50,17 @@ func (s *searchHighlights) loadHits() searchState {
 	return searchState{Results: results, CurrentHitIndex: s.finder.CurrentHitIndex, MaxListedHits: s.finder.MaxListedHits}
 }
 
-// StartSearch opens the search panel and focuses its field.
-func (s *searchHighlights) StartSearch() {
+// resumeSearch opens the search panel and focuses its field.
+func (s *searchHighlights) resumeSearch() {
 	s.panels.open(searchPanel)
 	s.finder.FocusQueryField()
+}
+
+// StartSearch is like resumeSearch, but does not return to the hits in other documents.
+func (s *searchHighlights) StartSearch() {
+	s.resumeSearch()
+	s.finder.SearchAllDocuments = false
+	s.finder.Search()
 }
 
 // searchAllDocuments opens the search panel and searches all documents of the meeting for phrase.

@@ -151,7 +151,7 @@ func (tb *toolbar) buildSearchButton() *widget.IconButton {
 			tb.panels.close()
 			return
 		}
-		tb.search.StartSearch()
+		tb.search.resumeSearch()
 	})
 
 	b.SetSelected(tb.panels.current() == searchPanel)

@@ -102,7 +102,7 @@ func (m *toolsMenu) items(l toolbarLayout) (items []widget.MenuItem) {
 		open(pagesPanel),
 	)
 
-	add(isShort || m.ink.FingerWrites(), icons.Search, "reader.search", m.search.StartSearch)
+	add(isShort || m.ink.FingerWrites(), icons.Search, "reader.search", m.search.resumeSearch)
 	add(v.CurrentItem != "", icons.Presentation, "reader.presenting", open(presentPanel))
 	add(
 		layers.CanWriteSharedLayer || layers.CanHide || len(layers.Authors) > 0,
