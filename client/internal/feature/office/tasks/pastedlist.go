@@ -48,8 +48,8 @@ func parseList(pasted string) (lines []listLine) {
 			return row[at]
 		}
 		line := listLine{
-			description: cell(columns.description),
-			assignee:    strings.Join(strings.Fields(cell(columns.assignee)), " "),
+			description: joinLines(cell(columns.description)),
+			assignee:    joinLines(cell(columns.assignee)),
 			due:         cell(columns.due),
 			status:      cell(columns.status),
 		}
@@ -59,6 +59,9 @@ func parseList(pasted string) (lines []listLine) {
 	}
 	return lines
 }
+
+// joinLines puts a cell on one line, because lists and notices show only the first line of a task.
+func joinLines(cell string) string { return strings.Join(strings.Fields(cell), " ") }
 
 // ordinal matches an empty cell, and the number of a row or a column.
 var ordinal = regexp.MustCompile(`^\(?([0-9.]*|[IVX]+\.?)\)?$`)
@@ -108,7 +111,7 @@ func readHeader(row []string) listColumns {
 
 	for at, cell := range slices.Backward(row) { // the first of two like columns counts
 		const maxTitleWords = 8
-		switch title := text.LowerWithoutAccents(strings.Join(strings.Fields(cell), " ")); {
+		switch title := text.LowerWithoutAccents(joinLines(cell)); {
 		case len(strings.Fields(title)) > maxTitleWords, otherTitle.MatchString(title):
 		case dueTitle.MatchString(title):
 			out.due = at
@@ -123,7 +126,7 @@ func readHeader(row []string) listColumns {
 	return out
 }
 
-var writtenDate = regexp.MustCompile(`\b(\d{1,2})[/.-](\d{1,2})[/.-](20\d\d)\b`)
+var writtenDate = regexp.MustCompile(`\b(\d{1,2})[/.-](\d{1,2})[/.-](?:20)?(\d\d)\b`)
 
 // dueDate returns the deadline as 2006-01-02, or "" for an empty cell. ok is false unless the cell is empty or has exactly one date.
 func (l listLine) dueDate() (due string, ok bool) {
@@ -131,7 +134,7 @@ func (l listLine) dueDate() (due string, ok bool) {
 	if len(found) != 1 {
 		return "", l.due == ""
 	}
-	day, err := time.Parse("2/1/2006", strings.Join(found[0][1:], "/"))
+	day, err := time.Parse("2/1/06", strings.Join(found[0][1:], "/"))
 	if err != nil {
 		return "", false
 	}

@@ -11,7 +11,7 @@ func TestParseList(t *testing.T) {
 	for pasted, want := range map[string][]listLine{
 		"Báo cáo\tThôn 1\t5/1/2027": {{"Báo cáo", "Thôn 1", "5/1/2027", ""}},
 		"1\t\"Rà soát\r\nđất \"\"công\"\"\"\t\"Phòng\nKinh tế\"\r\n\r\n2.\t\"Tết\" an toàn\tCông an\t\r\n": {
-			{"Rà soát\nđất \"công\"", "Phòng Kinh tế", "", ""},
+			{"Rà soát đất \"công\"", "Phòng Kinh tế", "", ""},
 			{"\"Tết\" an toàn", "Công an", "", ""},
 		},
 		"BẢNG THEO DÕI\nSTT\tNgười giao\tNgày giao\tĐơn vị phối hợp\tNội dung thực hiện\tĐơn vị chủ trì\tThời hạn\tKết quả thực hiện\n" +

@@ -302,13 +302,17 @@ func assignerField(env shell.Env, options tasks.AssignOptions, assigner *meeting
 		people = append([]device.PersonRow{me}, people...)
 	}
 
-	return personField("task.giver", people, cmp.Or(*assigner, me.ID), func(id meeting.PersonID) {
+	field := personField("task.giver", people, cmp.Or(*assigner, me.ID), func(id meeting.PersonID) {
 		*assigner = id
 		if id == me.ID {
 			*assigner = ""
 		}
 		env.Shell.Redraw()
 	})
+	if *assigner != "" {
+		return field
+	}
+	return widget.Column(4, field, widget.NewText(i18n.T("task.giver_is_me"), widget.StyleSecondary))
 }
 
 // missingInput returns the message for the first field that a draft lacks, or "".
@@ -321,6 +325,8 @@ func (v *assignTaskForm) missingInput(draft tasks.TaskDraft) string {
 		return i18n.Join(": ", i18n.T("task.other_names"), i18n.Refusal("too_long"))
 	case draft.Every != "" && draft.DueDate == "":
 		return i18n.T("task.repeat.needs_due")
+	case draft.Every != "" && task.ParseDueDate(draft.Description, draft.DueDate) == draft.DueDate:
+		return i18n.T("task.repeat.date_in_text")
 	}
 	return ""
 }

@@ -50,7 +50,7 @@ func TestPastedListIsAssignedOnce(t *testing.T) {
 			"Ông Tư 2026-12-20 false true",
 		})
 
-		changed := find(r, user, described("Rà soát đất công\nở ven sông"))
+		changed := find(r, user, described("Rà soát đất công ở ven sông"))
 		r.DoTask(user, task.SetDue{Ref: ref(changed.ID), Due: "2026-12-01"})
 		w.Back()
 		paste()
