@@ -192,14 +192,21 @@ func (inv Invitation) shortText(recipient Recipient, withdrawn bool) string {
 	}
 
 	action := "Mời họp"
-	if wasInvited := held.Sequence > 0 && !held.Cancelled; wasInvited && !held.Starts.Equal(inv.Revision.Starts) {
+	reason := sentence("Lý do: ", inv.State.Rescheduled.Reason)
+	switch wasInvited := held.Sequence > 0 && !held.Cancelled; {
+	case wasInvited && !held.Starts.Equal(inv.Revision.Starts):
 		action = "Đổi lịch, họp"
-	} else if wasInvited && held.Place != inv.Revision.Place {
+	case wasInvited && held.Place != inv.Revision.Place:
 		action = "Đổi nơi họp"
+	case wasInvited && held.Sequence < inv.Revision.Sequence:
+		action = "Sửa giấy mời họp"
+		reason = ""
+	default:
+		reason = ""
 	}
 
 	place := sentence("Tại ", inv.Revision.Place)
-	out := wording.Short(lead(action, inv.Revision.Starts), title, place, issuer, sentence("Liên hệ ", inv.WhomToCall))
+	out := wording.Short(lead(action, inv.Revision.Starts), title, place, reason, issuer, sentence("Liên hệ ", inv.WhomToCall))
 	if url := inv.ReplyURLs[recipient.Person]; url != "" {
 		out += " Trả lời: " + url
 	}

@@ -102,6 +102,7 @@ type line struct {
 	// document is the name of an official document, and title that of the subject. Both may be empty.
 	document, title string
 	details         []string // sentences
+	assignee        string   // of a task, if details has it
 	link            string   // see sendqueue.Message.Link
 	state           meeting.State
 	isLate          bool
@@ -209,7 +210,8 @@ func (l *line) nameTask(names wording.Names, t task.Task) {
 		l.details = append(l.details, "Theo "+strings.TrimRight(source.Title, ".")+".")
 	}
 	if l.IsEscalation || (l.Kind != obligation.TaskResult && !l.Kind.IsNews()) {
-		l.details = append(l.details, "Chủ trì: "+t.Assignee.Name+".")
+		l.assignee = t.Assignee.Name
+		l.details = append(l.details, "Chủ trì: "+l.assignee+".")
 	}
 }
 
@@ -272,6 +274,11 @@ func (w writer) sender(l line, withPhone bool) string {
 	return p.Name
 }
 
+// debtor returns the name of the first person who owes a line.
+func (w writer) debtor(l line) string {
+	return cmp.Or(w.room.People[cmp.Or(l.obligation.OwedBy...)].Name, l.obligation.OwedByName)
+}
+
 func (w writer) office(l line) string {
 	return cmp.Or(w.room.Org.IssuerName(l.state.Body, ""), w.room.Name)
 }
@@ -281,8 +288,8 @@ func (w writer) sentences(l line) []string {
 	out := slices.Concat([]string{l.heading() + "."}, l.details, []string{l.deadline()})
 	switch sender := w.sender(l, false); {
 	case l.IsEscalation && l.Task == "":
-		out = append(out, "Người thực hiện: "+w.room.People[cmp.Or(l.obligation.OwedBy...)].Name+".")
-	case l.IsEscalation, sender == "":
+		out = append(out, "Người thực hiện: "+w.debtor(l)+".")
+	case l.IsEscalation, sender == "", sender == l.assignee:
 	case w.From == "":
 		out = append(out, "Người yêu cầu: "+sender+".")
 	default:
@@ -434,14 +441,16 @@ func (w writer) body(lines []line, replyURLs map[string]string) string {
 // short names the most urgent line, and counts the others.
 func (w writer) short(lines []line) string {
 	first := lines[0]
-	var others, sender string
+	var debtor, others, sender string
 	if len(lines) > 1 {
 		others = fmt.Sprintf("Và %d việc khác", len(lines)-1)
 	}
-	if !first.IsEscalation {
+	if first.IsEscalation {
+		debtor = "Người thực hiện: " + w.debtor(first)
+	} else {
 		sender = w.sender(first, first.Kind == obligation.Reply)
 	}
-	return wording.Short(first.lead(), first.title, others, cmp.Or(sender, w.office(first)))
+	return wording.Short(first.lead(), first.title, debtor, others, cmp.Or(sender, w.office(first)))
 }
 
 // addTextsForChat sets the Text of each row, which must belong to the debt with its index. The text has no link to reply, because it may be
