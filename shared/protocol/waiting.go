@@ -61,6 +61,8 @@ type (
 		// Text is a reminder to paste into a chat, without the person's name. Only the reply to SendReminders has it, and not on an
 		// independent LAN.
 		Text string `json:"text,omitempty"`
+		// WasJustReminded is true in the reply to SendReminders if nothing was sent, because a reminder left within the last hour.
+		WasJustReminded bool `json:"was_just_reminded,omitempty"`
 	}
 
 	// Contact is what is known of the attempts to reach a person since an obligation's last occasion.
@@ -96,6 +98,11 @@ type (
 
 // Debtor returns the row's identity.
 func (r WaitingRow) Debtor() Debtor { return Debtor{Obligation: r.Obligation.ID(), Person: r.Person} }
+
+// IsOfSamePerson reports whether both rows are of one person, or of one name without an account.
+func (r WaitingRow) IsOfSamePerson(other WaitingRow) bool {
+	return r.Person == other.Person && r.Name == other.Name
+}
 
 // ContactState sums up a Contact.
 type ContactState int

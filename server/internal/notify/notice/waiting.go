@@ -166,7 +166,8 @@ func (s *Service) Remind(ctx context.Context, caller roster.PersonID, request pr
 	key := s.keyOf("reminder", string(caller), request.ID)
 	deliveries := s.newDeliveryCache()
 	var due []reminder
-	for _, d := range debts {
+	wasJustReminded := make([]bool, len(debts))
+	for i, d := range debts {
 		r, _ := s.ledger.recordOf(d.Obligation)
 		last := r.People[d.person]
 		sent, err := deliveries.latest(ctx, last.Key, d.person)
@@ -176,8 +177,8 @@ func (s *Service) Remind(ctx context.Context, caller roster.PersonID, request pr
 
 		// A reminder that could not leave may be repeated at once, for example with a corrected address.
 		hasLeft := slices.ContainsFunc(sent, func(x sendqueue.Delivery) bool { return x.State != sendqueue.Refused })
-		wasJustReminded := hasLeft && last.IsManual && s.Registry.Now().Sub(last.NoticeAt).Abs() < minReminderInterval
-		if last.Key != key && !wasJustReminded {
+		wasJustReminded[i] = last.Key != key && hasLeft && last.IsManual && s.Registry.Now().Sub(last.NoticeAt).Abs() < minReminderInterval
+		if last.Key != key && !wasJustReminded[i] {
 			due = append(due, reminder{d.Obligation, d.person, entryOf(d.Obligation, obligation.Reminded)})
 		}
 	}
@@ -186,6 +187,9 @@ func (s *Service) Remind(ctx context.Context, caller roster.PersonID, request pr
 	}
 
 	out, err := s.describe(ctx, debts)
+	for i := range out.Rows {
+		out.Rows[i].WasJustReminded = wasJustReminded[i]
+	}
 	if err != nil || s.Gate.LAN.IsActive() {
 		return out, err
 	}

@@ -1,6 +1,7 @@
 package owed
 
 import (
+	"cmp"
 	"context"
 	"reflect"
 	"slices"
@@ -136,16 +137,31 @@ func (o *Outcome) update(rows []protocol.WaitingRow) {
 	}
 }
 
-// People returns one row for each person, in the order of Rows.
+// People returns one row for each person, in the order of Rows. It is the row whose contact says least, so that nothing is claimed of a
+// person that is true of only some of what they owe.
 func (o Outcome) People() (out []protocol.WaitingRow) {
-	isListed := map[[2]string]bool{}
 	for _, r := range o.Rows {
-		if key := [2]string{string(r.Person), r.Name}; !isListed[key] {
-			isListed[key] = true
+		switch at := slices.IndexFunc(out, r.IsOfSamePerson); {
+		case at < 0:
 			out = append(out, r)
+		case CompareContacts(r, out[at]) < 0:
+			out[at] = r
 		}
 	}
 	return out
+}
+
+// CompareContacts orders rows by their protocol.ContactState, from the weakest to the strongest.
+func CompareContacts(a, b protocol.WaitingRow) int {
+	x, _, _ := a.Contact.State()
+	y, _, _ := b.Contact.State()
+	return cmp.Compare(x, y)
+}
+
+// Of returns the part of the outcome that concerns the person of a row.
+func (o Outcome) Of(person protocol.WaitingRow) Outcome {
+	o.Rows = slices.DeleteFunc(slices.Clone(o.Rows), func(r protocol.WaitingRow) bool { return !r.IsOfSamePerson(person) })
+	return o
 }
 
 // Unreached returns the rows of the people to whom the reminder has not left, and who are not known to know of it.

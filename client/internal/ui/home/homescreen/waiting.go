@@ -40,7 +40,7 @@ func waitingColumns() []table.Column {
 		{Title: i18n.T("waiting.unit"), Width: 110, Stretch: 1, WideOnly: true},
 		{Title: i18n.T("waiting.what"), Width: 200, Stretch: 5},
 		{Title: i18n.T("waiting.due"), Width: 132},
-		{Title: i18n.T("waiting.contact"), Width: 190},
+		{Title: i18n.T("waiting.contact"), Width: 205},
 		{Title: i18n.T("waiting.phone"), Width: 140, Wraps: true},
 	}
 }
@@ -50,6 +50,7 @@ func newWaitingSection(env shell.Env, scroll *widget.Scroll) *waitingSection {
 	w.table.IsSortable = true
 	w.table.OnSelectionChanged = w.Shell.Redraw
 	w.table.OnDoubleClick = func(id string) { w.open(w.rowsByID[id], false) }
+	w.table.Menu = w.contextMenu
 	w.table.SetParentScroll(scroll)
 	return w
 }
@@ -106,11 +107,6 @@ var verbKeys = map[obligation.Kind]string{
 func waitingCells(rows []protocol.WaitingRow, today time.Time) []table.Cell {
 	r := rows[0]
 	o := r.Obligation
-	name := r.Name
-	if others := len(owed.Outcome{Rows: rows}.People()) - 1; others > 0 {
-		name = i18n.T("waiting.and_others", r.Name, others)
-	}
-
 	what := i18n.Join(": ", i18n.T(cmp.Or(verbKeys[o.Kind], inbox.KindOf(o).VerbKey)), o.Title)
 	switch {
 	case r.Group != "":
@@ -120,18 +116,37 @@ func waitingCells(rows []protocol.WaitingRow, today time.Time) []table.Cell {
 	}
 
 	phone := formatPhone(r.Phone)
-	if r.GetsNoSMS {
+	switch {
+	case len(rows) > 1: // "Đã gọi điện" and the result of a reminder have each number
+		phone = ""
+	case r.GetsNoSMS:
 		phone = i18n.Join("\n", phone, i18n.T("waiting.no_sms"))
 	}
 
 	return []table.Cell{
-		{Text: name},
+		{Text: namesOf(rows, 1)},
 		{Text: r.Unit, Color: theme.SecondaryTextColor},
 		{Text: what},
 		dueCell(r, today),
-		contactCell(weakestContact(rows), today),
+		groupContactCell(rows, today),
 		{Text: phone},
 	}
+}
+
+// namesOf names at most limit people of the rows, and counts the others.
+func namesOf(rows []protocol.WaitingRow, limit int) string {
+	var names []string
+	for _, r := range (owed.Outcome{Rows: rows}).People() {
+		names = append(names, r.Name)
+	}
+	return joinNames(names, limit)
+}
+
+func joinNames(names []string, limit int) string {
+	if len(names) > limit {
+		return i18n.T("waiting.and_others", strings.Join(names[:limit], ", "), len(names)-limit)
+	}
+	return strings.Join(names, ", ")
 }
 
 // formatPhone groups the digits of a mobile number, so that it is easy to dial. The spaces do not break.
@@ -167,36 +182,63 @@ var contactKeys = map[protocol.ContactState]string{
 	protocol.Called:       "waiting.called",
 }
 
-// weakestContact returns the contact that says least, so that a row claims nothing that is true of only some of its people.
-func weakestContact(rows []protocol.WaitingRow) protocol.Contact {
-	return slices.MinFunc(rows, func(a, b protocol.WaitingRow) int {
-		x, _, _ := a.Contact.State()
-		y, _, _ := b.Contact.State()
-		return int(x - y)
-	}).Contact
+// groupContactCell claims nothing that is true of only some of the rows' people.
+func groupContactCell(rows []protocol.WaitingRow, today time.Time) table.Cell {
+	all := owed.Outcome{Rows: rows}
+	people := len(all.People())
+	if reached := people - len(owed.Outcome{Rows: all.Unreached()}.People()); reached > 0 && reached < people {
+		return table.Cell{Text: i18n.T("waiting.partly_reached", reached, people), Color: theme.SecondaryTextColor}
+	}
+	return contactCell(slices.MinFunc(rows, owed.CompareContacts).Contact, today)
 }
 
-// newCalledButton returns the button that records a call. If the rows have several people, it asks which of them was called.
-func newCalledButton(env shell.Env, rows []protocol.WaitingRow) (button *widget.Button) {
-	people := owed.Outcome{Rows: rows}.People()
+// askWhichPerson calls then with the rows of one person, or with all. It asks only if the rows have several people.
+func askWhichPerson(anchor fyne.CanvasObject, rows []protocol.WaitingRow, then func(owed.Outcome)) {
+	all := owed.Outcome{Rows: rows}
+	people := all.People()
+	if len(people) == 1 {
+		then(all)
+		return
+	}
+
 	menu := input.Menu{OnPicked: func(i int) {
-		called := slices.DeleteFunc(slices.Clone(rows), func(r protocol.WaitingRow) bool {
-			return i < len(people) && (r.Person != people[i].Person || r.Name != people[i].Name)
-		})
-		env.Owed.RecordCalls(called, env.Shell.Host.Lifecycle.MainThreadCallback(env.Shell.ShowCommandResult))
+		if i < len(people) {
+			then(all.Of(people[i]))
+		} else {
+			then(all)
+		}
 	}}
 	for _, r := range people {
 		menu.Options = append(menu.Options, input.MenuOption{Label: r.Name, Detail: formatPhone(r.Phone)})
 	}
 	menu.Options = append(menu.Options, input.MenuOption{Label: i18n.T("waiting.called_all", len(people))})
+	menu.ShowBelow(anchor)
+}
 
+// newCalledButton returns the button that records a call. onRecorded may be nil.
+func newCalledButton(env shell.Env, rows []protocol.WaitingRow, onRecorded func()) (button *widget.Button) {
 	button = widget.NewButton(i18n.T("waiting.called"), widget.ButtonPlain, func() {
-		if len(people) == 1 {
-			menu.OnPicked(0)
-		} else {
-			menu.ShowBelow(button)
-		}
+		askWhichPerson(button, rows, func(called owed.Outcome) {
+			recordCalls(env, called.Rows)
+			if onRecorded != nil {
+				onRecorded()
+			}
+		})
 	})
+	return button
+}
+
+func recordCalls(env shell.Env, rows []protocol.WaitingRow) {
+	env.Owed.RecordCalls(rows, env.Shell.Host.Lifecycle.MainThreadCallback(env.Shell.ShowCommandResult))
+}
+
+func newCopyButton(env shell.Env, rows []protocol.WaitingRow) (button *widget.Button) {
+	button = widget.NewButton(i18n.T("waiting.copy"), widget.ButtonTinted, func() {
+		askWhichPerson(button, rows, func(chosen owed.Outcome) {
+			input.CopyText(chosen.TextForChat())
+			env.Shell.ShowToast(i18n.T("desk.copied"))
+		})
+	}).WithIcon(icons.Copy)
 	return button
 }
 
@@ -230,11 +272,41 @@ func contactText(state protocol.ContactState, channel protocol.Channel) string {
 	return i18n.T(cmp.Or(contactKeys[state], handedOverKeys[channel]))
 }
 
-func (w *waitingSection) selection() (out []protocol.WaitingRow) {
-	for _, id := range w.table.Selection() {
+func (w *waitingSection) rowsOf(ids []string) (out []protocol.WaitingRow) {
+	for _, id := range ids {
 		out = append(out, w.rowsByID[id]...)
 	}
 	return out
+}
+
+// clearSelection follows each action, so that the next one does not include a row that is scrolled out of view.
+func (w *waitingSection) clearSelection() {
+	w.table.SetSelection()
+	w.Shell.Redraw()
+}
+
+// contextMenu has the actions where the buttons are scrolled out of view.
+func (w *waitingSection) contextMenu(ids []string) []widget.MenuItem {
+	rows := w.rowsOf(ids)
+	out := []widget.MenuItem{{Icon: icons.Bell, Label: i18n.T("waiting.remind"), Run: func() { w.remind(rows) }}}
+	if len(owed.Outcome{Rows: rows}.People()) == 1 {
+		out = append(out, widget.MenuItem{Icon: icons.Check, Label: i18n.T("waiting.called"), Run: func() {
+			recordCalls(w.Env, rows)
+			w.clearSelection()
+		}})
+	}
+	if len(ids) == 1 {
+		out = append(out, widget.MenuItem{Icon: icons.Pencil, Label: openLabel(rows), Run: func() { w.open(rows, true) }})
+	}
+	return out
+}
+
+// openLabel names the action that open takes for one row of the table.
+func openLabel(rows []protocol.WaitingRow) string {
+	if len(rows) == 1 && rows[0].Obligation.Kind == obligation.TaskResult {
+		return i18n.T("waiting.record")
+	}
+	return i18n.T("waiting.open")
 }
 
 // buildActions returns the buttons for the selected rows. Without a selection, one button reminds all who are late, or else all.
@@ -243,7 +315,7 @@ func (w *waitingSection) buildActions() []fyne.CanvasObject {
 		return widget.NewButton(label, widget.ButtonTinted, func() { w.remind(rows) }).WithIcon(icons.Bell)
 	}
 
-	selected := w.selection()
+	selected := w.rowsOf(w.table.Selection())
 	if len(selected) == 0 {
 		late := slices.DeleteFunc(slices.Clone(w.all), func(r protocol.WaitingRow) bool { return !r.IsLate })
 		if len(late) > 0 {
@@ -252,7 +324,11 @@ func (w *waitingSection) buildActions() []fyne.CanvasObject {
 		return []fyne.CanvasObject{remind(i18n.N("waiting.remind_all", len(owed.Outcome{Rows: w.all}.People())), w.all)}
 	}
 
-	out := []fyne.CanvasObject{remind(i18n.T("waiting.remind"), selected), newCalledButton(w.Env, selected)}
+	out := []fyne.CanvasObject{
+		widget.NewButton(i18n.T("waiting.selected", len(w.table.Selection())), widget.ButtonPlain, w.clearSelection).WithIcon(icons.X),
+		remind(i18n.T("waiting.remind"), selected),
+		newCalledButton(w.Env, selected, w.clearSelection),
+	}
 
 	isOther := func(r protocol.WaitingRow) bool { return r.Obligation.Kind != obligation.Reply }
 	switch {
@@ -261,7 +337,7 @@ func (w *waitingSection) buildActions() []fyne.CanvasObject {
 		record = widget.NewButton(i18n.T("waiting.record"), widget.ButtonPlain, func() { w.askForReply(record, selected) })
 		out = append(out, record)
 	case len(w.table.Selection()) == 1:
-		out = append(out, widget.NewButton(i18n.T("waiting.record"), widget.ButtonPlain, func() { w.open(selected, true) }))
+		out = append(out, widget.NewButton(openLabel(selected), widget.ButtonPlain, func() { w.open(selected, true) }))
 	}
 	return out
 }
@@ -273,13 +349,16 @@ func (w *waitingSection) remind(rows []protocol.WaitingRow) {
 	}
 	done := w.Shell.Host.Lifecycle.MainThreadCallback(w.Shell.ShowCommandResult)
 	w.Owed.Remind(func(r protocol.WaitingRow) bool { return isChosen[r.Debtor()] }, done)
+	w.clearSelection()
 }
 
 // askForReply records one reply to an invitation for all the rows. The meeting's page has the form with a reason and a stand-in.
 func (w *waitingSection) askForReply(anchor fyne.CanvasObject, rows []protocol.WaitingRow) {
 	replies := []meeting.RSVPReply{meeting.Coming, meeting.Absent}
-	menu := input.Menu{Options: []input.MenuOption{{Label: i18n.T("rsvp.coming")}, {Label: i18n.T("rsvp.absent")}}}
+	who := namesOf(rows, 2)
+	menu := input.Menu{Options: []input.MenuOption{{Label: i18n.T("rsvp.coming"), Detail: who}, {Label: i18n.T("rsvp.absent"), Detail: who}}}
 	menu.OnPicked = func(i int) {
+		w.clearSelection()
 		for _, r := range rows {
 			give := meeting.GiveRSVP{Person: r.Person, Reply: replies[i], ExpectedStart: r.Obligation.Due}
 			w.Shell.Host.Send(session.Command(r.Obligation.Meeting, give), func(err error) {
@@ -295,8 +374,8 @@ func (w *waitingSection) askForReply(anchor fyne.CanvasObject, rows []protocol.W
 
 // open goes to the place where the answer to a row of the table is recorded.
 func (w *waitingSection) open(rows []protocol.WaitingRow, entersResult bool) {
-	o := rows[0].Obligation
-	switch o.Kind {
+	w.table.SetSelection()
+	switch o := rows[0].Obligation; o.Kind {
 	case obligation.TaskResult, obligation.TaskReview, obligation.TaskDecision:
 		if _, isInvolved := w.Device.SessionView().Tasks.Task(o.Task); isInvolved && len(rows) > 1 {
 			w.Shell.Go(route.TaskGroup{Task: o.Task})
@@ -335,8 +414,12 @@ func buildOutcome(env shell.Env, outcome owed.Outcome) fyne.CanvasObject {
 	for _, r := range people {
 		state, _, channel := r.Contact.State()
 		label := contactText(state, channel)
-		if state == protocol.NotReachable {
+		isNew := func(x protocol.WaitingRow) bool { return !x.WasJustReminded }
+		switch {
+		case state == protocol.NotReachable:
 			label = i18n.T("waiting.only_in_app")
+		case state.IsReached() && !slices.ContainsFunc(outcome.Of(r).Rows, isNew):
+			label = i18n.T("waiting.just_reminded", datefmt.Time(r.Contact.NoticeAt.Local()))
 		}
 		if namesByLabel[label] == nil {
 			labels = append(labels, label)
@@ -356,13 +439,7 @@ func buildOutcome(env shell.Env, outcome owed.Outcome) fyne.CanvasObject {
 	closeButton := widget.NewIconButton(icons.X, i18n.T("common.close"), env.Owed.DismissOutcome).WithoutLabel()
 	column := widget.Column(8, widget.Row(8, 0, widget.NewText(title, widget.StyleStrong), closeButton))
 	for _, label := range labels {
-		names := namesByLabel[label]
-		list := strings.Join(names[:min(len(names), maxNamesInOutcome)], ", ")
-		if len(names) > maxNamesInOutcome {
-			list = i18n.T("waiting.and_others", list, len(names)-maxNamesInOutcome)
-		}
-
-		if text := i18n.Join(": ", label, list); isReached[label] {
+		if text := i18n.Join(": ", label, joinNames(namesByLabel[label], maxNamesInOutcome)); isReached[label] {
 			column.Add(widget.Row(8, 1, widget.NewIcon(icons.Check, theme.PositiveColor, 20), widget.NewText(text, widget.StyleBody)))
 		} else {
 			column.Add(widget.NewText(text, widget.StyleSecondary))
@@ -370,12 +447,9 @@ func buildOutcome(env shell.Env, outcome owed.Outcome) fyne.CanvasObject {
 	}
 
 	if unreached := outcome.Unreached(); len(unreached) > 0 {
-		buttons := widget.NewWrappingRow(8, newCalledButton(env, unreached))
-		if text := outcome.TextForChat(); text != "" {
-			buttons.Add(widget.NewButton(i18n.T("waiting.copy"), widget.ButtonTinted, func() {
-				input.CopyText(text)
-				env.Shell.ShowToast(i18n.T("desk.copied"))
-			}).WithIcon(icons.Copy))
+		buttons := widget.NewWrappingRow(8, newCalledButton(env, unreached, nil))
+		if outcome.TextForChat() != "" {
+			buttons.Add(newCopyButton(env, unreached))
 		}
 		column.Add(buttons)
 	}

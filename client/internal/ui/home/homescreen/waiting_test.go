@@ -138,9 +138,43 @@ func TestRowOfAGroupClaimsOnlyWhatIsTrueOfAll(t *testing.T) { // [Z24]
 		w.TickRows(row)
 		w.Tap(i18n.T("waiting.called"))
 		w.Tap("Phạm Văn Bình")
-		w.ExpectRow(row, i18n.T("waiting.not_reachable"))
+		w.ExpectRow(row, i18n.T("waiting.partly_reached", 1, 2))
 		for _, got := range apptest.Fetch(r, apptest.Secretary, protocol.ListWaiting.At()).Rows {
 			apptest.ExpectEqual(r, "the call to "+got.Name, !got.Contact.CalledAt.IsZero(), got.Person == apptest.Member)
 		}
+	})
+}
+
+func TestActionDoesNotIncludeTheRowsOfAnEarlierOne(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		r.PublishMeeting()
+		w := r.Open(apptest.Secretary, apptest.Mouse, apptest.Size(1366, 768))
+		w.TickRows("Phạm Văn Bình")
+		w.Tap(i18n.T("waiting.remind"))
+		r.Wait(3 * time.Second)
+		w.Tap(i18n.T("common.close"))
+
+		w.TickRows(r.State().People[apptest.Reporter].Name)
+		w.ExpectText(i18n.T("waiting.selected", 1))
+		w.Tap(i18n.T("waiting.record"))
+		w.Tap(i18n.T("rsvp.absent"))
+		r.Wait(3 * time.Second)
+		apptest.ExpectEqual(r, "replies", len(r.State().RSVPs), 1)
+	})
+}
+
+func TestOutcomeSaysThatAReminderWasNotSentAgain(t *testing.T) { // [Z25]
+	apptest.Run(t, func(r *apptest.Room) {
+		awaitLateWork(r)
+		w := r.Open(apptest.Secretary, apptest.Mouse, apptest.Size(1366, 768))
+		label := i18n.T("waiting.just_reminded", "08:02")
+		w.Tap(i18n.N("waiting.remind_late", 2))
+		r.Wait(5 * time.Second)
+		w.ExpectNoText(label)
+
+		r.Wait(10 * time.Minute)
+		w.Tap(i18n.N("waiting.remind_late", 2))
+		r.Wait(5 * time.Second)
+		w.ExpectText(label)
 	})
 }
