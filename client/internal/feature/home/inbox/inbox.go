@@ -97,6 +97,10 @@ type Row struct {
 	Refused    drafts.RefusedText
 }
 
+func (r Row) isReturned() bool {
+	return r.Kind == CorrectPoll || (r.Kind == SubmitOfficial && r.Official.Returned)
+}
+
 // Sources holds the view models of one user.
 type Sources struct {
 	Meetings agenda.MeetingsView
@@ -111,11 +115,11 @@ type Sources struct {
 	Refused  []drafts.RefusedText
 }
 
-// Build returns the rows: those about lost work first, then late ones, then by due date, then those without one. Equal
+// Build returns the rows: those about lost work first, then late ones, then by due date, then returned drafts, then the others. Equal
 // rows keep their order.
 func Build(s Sources) []Row {
 	rows := slices.Concat(s.roleRows(), s.objectionRows(), s.officialRows(), s.owedRows(), s.meetingRows(), s.taskRows(), s.updateRows())
-	rank := func(r Row) int { return slices.Index([]bool{r.IsLate, !r.Due.IsZero(), true}, true) }
+	rank := func(r Row) int { return slices.Index([]bool{r.IsLate, !r.Due.IsZero(), r.isReturned(), true}, true) }
 	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Or(rank(a)-rank(b), a.Due.Compare(b.Due)) })
 	return append(s.lossRows(), rows...)
 }

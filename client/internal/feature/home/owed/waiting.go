@@ -93,7 +93,7 @@ func (svc *Service) fetchWaiting(state *loginState) {
 		list.isPending = false
 		if err == nil && !reflect.DeepEqual(list.rows, reply.Rows) {
 			list.rows = reply.Rows
-			state.outcome.update(reply.Rows)
+			state.outcome.update(reply.Rows, true)
 		}
 
 		// A screen that still shows the list then asks again.
@@ -118,18 +118,21 @@ type Outcome struct {
 	Rows     []protocol.WaitingRow
 }
 
-// update takes over the later contacts of its rows.
-func (o *Outcome) update(rows []protocol.WaitingRow) {
+// update takes over the later contacts of its rows. If rows is the whole list, it drops what is no longer owed.
+func (o *Outcome) update(rows []protocol.WaitingRow, isWholeList bool) {
 	contacts := map[protocol.Debtor]protocol.Contact{}
 	for _, r := range rows {
 		contacts[r.Debtor()] = r.Contact
 	}
 
-	next := slices.Clone(o.Rows)
-	for i, r := range next {
+	var next []protocol.WaitingRow
+	for _, r := range o.Rows {
 		c, isOwed := contacts[r.Debtor()]
 		if isOwed && !c.NoticeAt.Before(r.Contact.NoticeAt) && !c.CalledAt.Before(r.Contact.CalledAt) {
-			next[i].Contact = c
+			r.Contact = c
+		}
+		if isOwed || !isWholeList {
+			next = append(next, r)
 		}
 	}
 	if !reflect.DeepEqual(next, o.Rows) {
@@ -243,7 +246,7 @@ func (svc *Service) RecordCalls(rows []protocol.WaitingRow, done func(error)) {
 	var reply protocol.Waiting
 	svc.device.Send(protocol.RecordCalls.With(newRequest(rows)).Call, &reply, func(err error) {
 		svc.mu.Lock()
-		state.outcome.update(reply.Rows)
+		state.outcome.update(reply.Rows, false)
 		svc.mu.Unlock()
 
 		svc.Reload()

@@ -178,3 +178,14 @@ func TestOutcomeSaysThatAReminderWasNotSentAgain(t *testing.T) { // [Z25]
 		w.ExpectText(label)
 	})
 }
+
+func TestOutcomeDropsWhatIsNoLongerOwed(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		awaitLateWork(r)
+		w := r.Open(apptest.Secretary, apptest.Mouse, apptest.Size(1366, 768))
+		w.Tap(i18n.N("waiting.remind_late", 2))
+		r.DoTask(apptest.Chair, task.Withdraw{Ref: task.Ref{Task: "late"}, Text: "Không cần nữa"})
+		r.Wait(5 * time.Second)
+		w.ExpectText(i18n.T("waiting.outcome", 1, 1))
+	})
+}
