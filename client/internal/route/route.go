@@ -186,6 +186,9 @@ type Task struct {
 	EntersResult bool
 }
 
+// ResultSuffix follows the address of a task, for Task.EntersResult.
+const ResultSuffix = "/result"
+
 // TaskGroup is the page of one task that was given to several assignees. Task is the ID of any assignee's task.
 type TaskGroup struct{ Task task.ID }
 

@@ -86,6 +86,13 @@ func ParseDueDate(sentence, today string) string {
 	return ""
 }
 
+// NamesDeadline reports whether a text has a deadline with a date or a month from half a year before due, which has the form 2006-01-02.
+func NamesDeadline(sentence, due string) bool {
+	day, err := time.Parse(time.DateOnly, due)
+	sentence = strings.ReplaceAll(text.LowerWithAccents(sentence), thisWeekPhrase, "")
+	return err == nil && ParseDueDate(sentence, day.AddDate(0, -6, 0).Format(time.DateOnly)) != ""
+}
+
 // introducesDeadline reports whether the text before a date marks it as a due date. If a document number stands between
 // the deadline word and the date, the date is that document's issue date and not a due date.
 func introducesDeadline(before string) bool {

@@ -25,7 +25,7 @@ import (
 //	/PLACE
 //	/admin/SECTION
 //	/statistics/export
-//	/tasks/TASK
+//	/tasks/TASK[/result]
 //	/opinions/POLL
 //	/owed/OBLIGATION
 //	/meeting/MEETING[/tab/TAB]
@@ -119,7 +119,7 @@ func parsePlace(address, meetingID string) (place shell.PlaceID, id string) {
 		return shell.PlaceHome, meetingID
 	}
 
-	name, id, _ := strings.Cut(strings.Trim(address, "/"), "/")
+	name, id, _ := strings.Cut(strings.Trim(strings.TrimSuffix(address, route.ResultSuffix), "/"), "/")
 	if !text.ValidID(id) {
 		id = ""
 	}
@@ -192,7 +192,7 @@ func (a *App) openInPlace(address string) {
 	case place == shell.PlaceOpinions:
 		a.Shell.Go(route.Poll{ID: id})
 	case place == shell.PlaceTasks:
-		a.Shell.Go(route.Task{ID: task.ID(id)})
+		a.Shell.Go(route.Task{ID: task.ID(id), EntersResult: address == "/tasks/"+id+route.ResultSuffix})
 	case meetingID != "":
 		a.Shell.Go(route.Meeting{ID: meetingID})
 		a.showTabOf(address)

@@ -325,7 +325,7 @@ func (v *assignTaskForm) missingInput(draft tasks.TaskDraft) string {
 		return i18n.Join(": ", i18n.T("task.other_names"), i18n.Refusal("too_long"))
 	case draft.Every != "" && draft.DueDate == "":
 		return i18n.T("task.repeat.needs_due")
-	case draft.Every != "" && task.ParseDueDate(draft.Description, draft.DueDate) == draft.DueDate:
+	case draft.Every != "" && task.NamesDeadline(v.Field.Text(), draft.DueDate):
 		return i18n.T("task.repeat.date_in_text")
 	}
 	return ""

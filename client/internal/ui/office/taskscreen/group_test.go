@@ -251,3 +251,20 @@ func TestAgendaOffersTheTasksThatWereEnteredForItsChair(t *testing.T) {
 		r.OpenDesk(agendascreen.TabAgenda).ExpectText(i18n.N("desk.review", 1))
 	})
 }
+
+func TestRepeatingTaskMayNotNameItsDeadline(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		addHamlets(r)
+		w := r.Open(user)
+		w.OpenPlace(shell.PlaceTasks)
+		press(w, "task.give")
+		w.Type(hamletTask + " trước ngày 27/11")
+		press(w, "task.several")
+		w.Choose(i18n.T("task.assignees"), i18n.T("task.all_of_kind", "thôn"))
+		w.Choose(i18n.T("task.repeat"), i18n.T("task.repeat.month"))
+		w.Choose(i18n.T("task.due_label"), "30")
+		press(w, "task.give_now")
+		w.ExpectText(i18n.T("task.repeat.date_in_text"))
+		apptest.ExpectEqual(r, "the number of tasks", len(storedTasks(r, user)), 0)
+	})
+}

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
@@ -13,7 +14,7 @@ import (
 )
 
 // openResultEntry restarts at the task in the desk's program, which has that form.
-func (v *taskPage) openResultEntry() { v.Shell.LoadDesk("/tasks/" + string(v.id)) }
+func (v *taskPage) openResultEntry() { v.Shell.LoadDesk("/tasks/" + string(v.id) + route.ResultSuffix) }
 
 // pasteMenu is empty, because only the desk's program has that page.
 func pasteMenu(shell.Env) []widget.MenuItem { return nil }
