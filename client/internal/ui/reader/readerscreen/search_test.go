@@ -274,6 +274,8 @@ func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
 
 		w.OpenDocument(apptest.MeetingID, apptest.Proposal)
 		w.Type("/")
+		w.ExpectText(i18n.T("search.none", "paper")) // it starts with this document
+		w.Tap(i18n.T("search.all"))
 		expectMinutes()
 	})
 }
