@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -125,13 +124,11 @@ func (h *history) plan(n int, past demodata.PastMeeting, start time.Time, docume
 	at(minutes-5, secretary, meeting.RecordConclusion{Item: item, Text: "Thống nhất với báo cáo của " + m.Items[0].Unit + ".\n" + order})
 	at(minutes, chair, meeting.ApproveConclusion{Item: item, Number: 1}, meeting.Close{})
 
-	letters := []rune(past.Task)
-	description := strings.ToUpper(string(letters[:1])) + string(letters[1:])
 	ref := task.Ref{Task: task.ID(m.Key)}
 
 	h.planTask(start.Add(2*time.Hour), members[0], task.Assign{
 		Ref:         ref,
-		Description: description,
+		Description: order,
 		Due:         due.Format(time.DateOnly),
 		Assignee:    task.Party{Person: reporter},
 		Source:      task.Source{Meeting: m.Key, Item: item, Conclusion: 1},
