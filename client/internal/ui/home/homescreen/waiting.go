@@ -356,7 +356,10 @@ func (w *waitingSection) remind(rows []protocol.WaitingRow) {
 func (w *waitingSection) askForReply(anchor fyne.CanvasObject, rows []protocol.WaitingRow) {
 	replies := []meeting.RSVPReply{meeting.Coming, meeting.Absent}
 	who := namesOf(rows, 2)
-	menu := input.Menu{Options: []input.MenuOption{{Label: i18n.T("rsvp.coming"), Detail: who}, {Label: i18n.T("rsvp.absent"), Detail: who}}}
+	menu := input.Menu{Options: []input.MenuOption{
+		{Label: i18n.T("rsvp.coming"), Detail: who},
+		{Label: i18n.T("rsvp.absent"), Detail: who},
+	}}
 	menu.OnPicked = func(i int) {
 		w.clearSelection()
 		for _, r := range rows {
