@@ -14,13 +14,16 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 # Inlining makes the program larger, so it is turned off except in the code that runs for every frame, pixel or pen point.
-hot='client/internal/ui/reader/...view client/internal/ui/kit/widget client/internal/ui/kit/render client/internal/ui/kit/theme
-    client/internal/feature/reader/resample client/internal/platform/pointer shared/domain/ink shared/domain/ink/reanchor shared/text'
+hot='client/internal/ui/reader/pageview client/internal/ui/reader/inkview client/internal/ui/reader/reflowview
+    client/internal/ui/kit/widget client/internal/ui/kit/render client/internal/ui/kit/theme
+    client/internal/feature/reader/resample client/internal/platform/pointer shared/domain/ink shared/text'
 cold_libraries='github.com/BurntSushi/... github.com/hack-pad/... rsc.io/qr/... archive/zip encoding/asn1 regexp/syntax
     fyne.io/fyne/v2/app fyne.io/fyne/v2/internal/repository fyne.io/fyne/v2/data/binding fyne.io/fyne/v2/storage/...
     github.com/fredbi/uri github.com/nfnt/resize github.com/jsummers/gobmp golang.org/x/image/tiff golang.org/x/image/ccitt
     fyne.io/fyne/v2/widget net net/textproto net/netip mime regexp crypto/rsa golang.org/x/crypto/cryptobyte
-    encoding/xml math/big net/url vendor/golang.org/x/net/... github.com/go-text/typesetting/fontscan github.com/google/uuid'
+    encoding/xml math/big net/url vendor/golang.org/x/net/... github.com/go-text/typesetting/fontscan github.com/google/uuid
+    github.com/go-text/typesetting/font/opentype/... github.com/fyne-io/oksvg fyne.io/fyne/v2/container
+    crypto/internal/fips140/rsa fmt os time'
 # no_animations stops Fyne's text cursor, which an HTML input covers. Its blinking repaints the window a dozen times a second.
 tags=no_emoji,no_metadata,no_animations
 build() { # build FILE MORE_TAGS OVERLAY

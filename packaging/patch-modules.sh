@@ -46,7 +46,7 @@ apply() {
 }
 
 copy fyne.io/fyne/v2 fyne .
-apply fyne frames minsize shutdown bitmaps fonts markdown http regexp lang textcache time textures webgl mirror x11-device marker touch uploads drawframe textpixels taps
+apply fyne frames minsize shutdown bitmaps fonts markdown http regexp lang textcache time textures webgl mirror x11-device marker touch uploads drawframe textpixels taps icons
 mkdir "$work/fyne/internal/textcache"
 cp $patches/fyne/textcache/textcache.go "$work/fyne/internal/textcache/"
 cp $patches/fyne/lang/lang.go "$work/fyne/lang/lang_wasm.go"
@@ -55,7 +55,7 @@ copy github.com/fyne-io/oksvg oksvg .
 apply oksvg charsets
 
 copy github.com/go-text/typesetting typesetting .
-apply typesetting formats
+apply typesetting formats tiff
 
 copy github.com/fyne-io/glfw-js glfw-js .
 apply glfw-js http
