@@ -44,6 +44,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"official.version_returned", "official.correction_started", "official.remark_added",
 		"consultation.planned", "consultation.submitted", "consultation.returned", "consultation.reported",
 		"consultation.answer_recorded", "consultation.linked", "consultation.exclusions_set",
+		"passage.shown", "passages.forbidden",
 		"script.set", "speaker_clock.set", "attendance.corrected", "attendance.correction_explained",
 		"speaker.corrected", "note.placed", "sitting.recorded", "items.ordered",
 		"entry.made", "entry.objected", "objection.answered", "entries.read", "conclusion.approval_denied",

@@ -226,20 +226,20 @@ func (Renderer) WriteFragment(_ context.Context, file, out string, part pdfjoin.
 }
 
 // ReadMarks implements api.Annotator. It returns the strokes that Annotate has appended.
-func (Renderer) ReadMarks(_ context.Context, file, annotated string) (out protocol.ImportedNotes, err error) {
+func (Renderer) ReadMarks(_ context.Context, file, annotated string) (out protocol.ImportedNotes, distance int, err error) {
 	original, err := os.ReadFile(file) //nolint:gosec // a test file
 	if err != nil {
-		return out, err
+		return out, 0, err
 	}
 
 	data, err := os.ReadFile(annotated) //nolint:gosec // a test file
 	strokes, isCopy := bytes.CutPrefix(data, original)
 	if err != nil || !isCopy || json.Unmarshal(strokes, &out.Strokes) != nil {
-		return out, document.Refuse(protocol.CodeNotACopy, "%v", err)
+		return out, 0, document.Refuse(protocol.CodeNotACopy, "%v", err)
 	}
 
 	out.Strokes = slices.DeleteFunc(out.Strokes, func(s ink.Stroke) bool { return s.ID == annotate.CopyLabelID })
-	return out, nil
+	return out, 0, nil
 }
 
 // Rotate implements api.Annotator. The output is the input file followed by a comment that describes the rotation.

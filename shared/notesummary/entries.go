@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/protocol"
 )
 
@@ -44,11 +45,20 @@ type Entry struct {
 	Quote         string
 	Colour        ink.RGB
 	IsMachineRead bool
-	// Note is the text of a typed note, or of the notes that are attached to a highlight.
+	// Note is the text of a typed note, or of the notes that are attached to a highlight or to handwriting.
 	Note string
 	// Region is the area that the entry's picture shows, or zero if it has none.
 	Region        ink.Box
 	IsOnBlankPage bool
+	// StrokeIDs has the entry's strokes. The first is its highlight, if it has one.
+	StrokeIDs []string
+	// Warnings has those of the page that are about its strokes.
+	Warnings []reanchor.Warning
+}
+
+// Has reports whether the entry shows a stroke, or a part of it.
+func (e Entry) Has(strokeID string) bool {
+	return slices.ContainsFunc(e.StrokeIDs, func(id string) bool { return id == strokeID || reanchor.WholeID(id) == strokeID })
 }
 
 // HasPicture reports whether the entry is shown with the result of Draw.
@@ -60,8 +70,8 @@ func Entries(p Page, c Content) (out []Entry) {
 		out = append(out, Entry{Kind: Bookmark})
 	}
 
-	var handwriting []ink.Box
-	highlights := map[string]int{}
+	var handwriting []Entry
+	entryByID := map[string]int{}
 
 	isCommented := map[string]bool{}
 	for _, s := range p.Strokes {
@@ -76,33 +86,39 @@ func Entries(p Page, c Content) (out []Entry) {
 		quote := c.wordsUnder(s)
 		isCommentedHighlight := s.Tool == ink.Highlighter && isCommented[s.ID]
 		if quote != "" || s.Tool == ink.TextHighlight || isCommentedHighlight {
-			highlights[s.ID] = len(out)
+			entryByID[s.ID] = len(out)
 			out = append(out, c.highlight(s, quote))
 		} else {
-			handwriting = append(handwriting, s.Bounds())
+			handwriting = append(handwriting, Entry{Kind: Handwriting, Box: s.Bounds(), StrokeIDs: []string{s.ID}})
 		}
 	}
 
+	for _, e := range c.cluster(handwriting) {
+		e.Region = c.regionAround(e.Box)
+		e.IsOnBlankPage = c.sheetOf(e.Box) > 0
+		for _, id := range e.StrokeIDs {
+			entryByID[id] = len(out)
+		}
+		out = append(out, e)
+	}
+
 	for _, s := range p.Strokes {
-		if at, ok := highlights[s.AttachedTo]; ok {
+		if at, ok := entryByID[s.AttachedTo]; ok {
 			out[at].Note = strings.TrimSpace(out[at].Note + "\n" + s.Text)
+			out[at].StrokeIDs = append(out[at].StrokeIDs, s.ID)
 		} else if s.Tool == ink.Note {
 			out = append(out, Entry{
 				Kind:          TypedNote,
 				Box:           s.Bounds(),
 				Note:          s.Text,
+				StrokeIDs:     []string{s.ID},
 				IsOnBlankPage: c.sheetOf(s.Bounds()) > 0,
 			})
 		}
 	}
 
-	for _, box := range c.cluster(handwriting) {
-		out = append(out, Entry{
-			Kind:          Handwriting,
-			Box:           box,
-			Region:        c.regionAround(box),
-			IsOnBlankPage: c.sheetOf(box) > 0,
-		})
+	for i, e := range out {
+		out[i].Warnings = slices.DeleteFunc(slices.Clone(p.Warnings), func(w reanchor.Warning) bool { return !e.Has(w.IDs[0]) })
 	}
 
 	slices.SortStableFunc(out, func(a, b Entry) int {
@@ -112,7 +128,7 @@ func Entries(p Page, c Content) (out []Entry) {
 }
 
 func (c Content) highlight(s ink.Stroke, quote string) Entry {
-	e := Entry{Kind: Highlight, Box: s.Bounds(), Colour: s.RGB()}
+	e := Entry{Kind: Highlight, Box: s.Bounds(), Colour: s.RGB(), StrokeIDs: []string{s.ID}}
 	if quote != "" && !c.NoCopy {
 		e.Quote = quote
 		e.IsMachineRead = c.Text.Recognized
@@ -172,18 +188,33 @@ func coverageOf(s ink.Stroke) func(word ink.Box) bool {
 	}
 }
 
-// cluster joins the boxes at about the same height of one sheet, such as an underline and the remark beside it.
-func (c Content) cluster(boxes []ink.Box) (out []ink.Box) {
-	slices.SortStableFunc(boxes, func(a, b ink.Box) int { return cmp.Compare(a.MinY, b.MinY) })
-	for _, b := range boxes {
-		if n := len(out) - 1; n >= 0 && b.MinY-out[n].MaxY < clusterGap && c.sheetOf(b) == c.sheetOf(out[n]) {
-			out[n] = out[n].Union(b)
+// cluster joins the handwriting at about the same height of one sheet, such as an underline and the remark beside it.
+func (c Content) cluster(strokes []Entry) (out []Entry) {
+	slices.SortStableFunc(strokes, func(a, b Entry) int { return cmp.Compare(a.Box.MinY, b.Box.MinY) })
+	remarkEnd := math.Inf(-1) // the bottom of the last cluster's handwriting in the margin
+	for _, e := range strokes {
+		n := len(out) - 1
+		continuesRemark := c.IsInMargin(e.Box) && e.Box.MinY-remarkEnd < ink.RemarkGap
+		if n >= 0 && (continuesRemark || e.Box.MinY-out[n].Box.MaxY < clusterGap) && c.sheetOf(e.Box) == c.sheetOf(out[n].Box) {
+			out[n].Box = out[n].Box.Union(e.Box)
+			out[n].StrokeIDs = append(out[n].StrokeIDs, e.StrokeIDs...)
 		} else {
-			out = append(out, b)
+			out = append(out, e)
+			remarkEnd = math.Inf(-1)
+		}
+
+		if c.IsInMargin(e.Box) {
+			remarkEnd = max(remarkEnd, e.Box.MaxY)
 		}
 	}
 
 	return out
+}
+
+// IsInMargin reports whether handwriting is beside the text. A page of unknown size counts as A4.
+func (c Content) IsInMargin(b ink.Box) bool {
+	const a4Width = 595
+	return b.MinX > cmp.Or(c.Width, a4Width)-ink.RemarkOverhang
 }
 
 // regionAround adds the lines beside a box to it. Without words, as beside a figure, it adds the width of the page.

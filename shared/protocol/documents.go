@@ -157,6 +157,8 @@ type (
 
 	// ImportedNotes is the response of POST …/documents/{hash}/annotated: the marks that a copy has and the document lacks.
 	ImportedNotes struct {
+		// Hash is the version of the document of which the file is a copy.
+		Hash string `json:"hash,omitempty"`
 		// Strokes have version 1. An annotation gives the same ID each time, and an exported stroke keeps its own.
 		Strokes []ink.Stroke `json:"strokes,omitempty"`
 		// SpeakingNote is the one that an exported copy holds.

@@ -6,6 +6,9 @@ const ListNotes Endpoint[None, NoteList] = "GET /v1/notes{?from}"
 // GetNoteSummary returns the caller's private notes in one meeting as a PDF. See [H24b].
 const GetNoteSummary Endpoint[None, File] = "GET /v1/meetings/{meeting}/notes.pdf"
 
+// CarryOverNotes adds the caller's notes from earlier meetings on the documents of a meeting. See [W11].
+const CarryOverNotes Endpoint[None, None] = "POST /v1/meetings/{meeting}/notes/carry-over"
+
 // Limits of GET /v1/notes.
 const (
 	// NotedMeetingsPerResponse is the most meetings in one response.
@@ -26,7 +29,7 @@ type (
 	MeetingNotes struct {
 		Meeting MeetingSummary `json:"meeting"`
 		Pages   int            `json:"pages"` // with annotations or a bookmark
-		// Text is the start of the speaking notes and typed notes, one per line.
+		// Text is the start of the points and typed notes, one per line.
 		Text string `json:"text,omitempty"`
 	}
 )

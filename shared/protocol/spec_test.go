@@ -381,7 +381,7 @@ func checkCommand(data []byte, seen map[string]bool) error {
 }
 
 // privateEvents are the events that occur only in the event stream of a user's private notes.
-var privateEvents = []ink.Body{notes.PositionSaved{}, notes.BookmarkSet{}, notes.SpeakingNoteSet{}, notes.MeetingSeen{}}
+var privateEvents = []ink.Body{notes.PositionSaved{}, notes.BookmarkSet{}, notes.PointsSet{}, notes.SpeakingNoteSet{}, notes.MeetingSeen{}}
 
 func checkNotesSnapshot(data []byte) error {
 	s, err := notes.Restore(data)

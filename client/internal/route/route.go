@@ -97,6 +97,8 @@ type MarkedArea struct {
 	Meeting string
 	At      agenda.Position
 	Box     ink.Box
+	// Frames has the boxes that are pointed out there: left, top, right and bottom, in points. It may be empty.
+	Frames [][4]float64
 }
 
 // VersionComparison is the changes of the document at a position since OldVersion, which counts from 1.
@@ -122,8 +124,8 @@ type SideBySide struct {
 // Notes is the user's notes in a meeting.
 type Notes struct{ Meeting string }
 
-// SpeakingNote is the form for the user's notes for a speech on an item.
-type SpeakingNote struct {
+// Points is the list of what the user plans to say on an item.
+type Points struct {
 	Meeting string
 	Item    meeting.ItemID
 }
@@ -178,6 +180,13 @@ type Signature struct {
 
 // SigningKeys is the list of the certificates with which the user signs.
 type SigningKeys struct{}
+
+// PassOn is the form that sends a mark to another person. Strokes are those of the mark, as the version of At shows them.
+type PassOn struct {
+	Meeting string
+	At      agenda.Position
+	Strokes []ink.Stroke
+}
 
 // Task is the page of a task.
 type Task struct {
@@ -302,7 +311,8 @@ func (VersionComparison) isRoute()      {}
 func (AmendedText) isRoute()            {}
 func (SideBySide) isRoute()             {}
 func (Notes) isRoute()                  {}
-func (SpeakingNote) isRoute()           {}
+func (Points) isRoute()                 {}
+func (PassOn) isRoute()                 {}
 func (ChairConsole) isRoute()           {}
 func (Attendance) isRoute()             {}
 func (RecordedAttendance) isRoute()     {}

@@ -64,11 +64,9 @@ func (r *MeetingReader) PageBounds(
 
 // SharedAnnotations holds the shared annotations on a file, for export.
 type SharedAnnotations struct {
-	Documents         []meeting.DocumentID // the item's documents that have this file as a version
-	VersionByDocument map[meeting.DocumentID]int
-	HashesByVersion   map[meeting.DocumentID]map[int]string // the hash of each version
-	StrokesByDocument map[meeting.DocumentID][]ink.Stroke   // of the shared layers that the person may see
-	ParticipantNames  map[string]string                     // participant names by ID
+	Documents         []meeting.Document                  // the item's documents that have this file as a version
+	StrokesByDocument map[meeting.DocumentID][]ink.Stroke // of the shared layers that the person may see
+	ParticipantNames  map[string]string                   // participant names by ID
 }
 
 // SharedAnnotations returns the shared annotations on a file of an item. ok is false if person may not see the file.
@@ -80,28 +78,16 @@ func (r *MeetingReader) SharedAnnotations(ctx context.Context, person, id, item,
 	}
 
 	out = SharedAnnotations{
-		VersionByDocument: map[meeting.DocumentID]int{},
-		HashesByVersion:   map[meeting.DocumentID]map[int]string{},
 		StrokesByDocument: map[meeting.DocumentID][]ink.Stroke{},
 		ParticipantNames:  map[string]string{},
 	}
 
 	for _, d := range s.Contents[meeting.ItemID(item)].Documents {
-		files := map[int]string{}
-		for _, v := range d.Versions {
-			files[v.Number] = v.Hash
-			if v.Hash == hash {
-				out.VersionByDocument[d.ID] = v.Number
-			}
-		}
-
-		if out.VersionByDocument[d.ID] == 0 {
+		if !d.HasFile(hash) {
 			continue
 		}
 
-		out.Documents = append(out.Documents, d.ID)
-		out.HashesByVersion[d.ID] = files
-
+		out.Documents = append(out.Documents, d)
 		layer := s.Layers[meeting.LayerID{Item: meeting.ItemID(item), Document: d.ID}]
 		if !layer.Hidden || s.MayChair(who) {
 			out.StrokesByDocument[d.ID] = layer.StrokesOnPage(0)

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"slices"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -30,6 +31,8 @@ type FoundFile struct {
 	Name string
 	// Title is the title of the file's document, or "" if the file is not a document of an item.
 	Title string
+	// LaterDrafts has the hashes of the files that have followed an earlier draft of an official document. It is empty for other files.
+	LaterDrafts []string
 }
 
 // FindFile is like MayReadFile, for callers that send the file's content.
@@ -57,7 +60,14 @@ func (a *FileAccess) FindFile(ctx context.Context, person, id, item, hash string
 		return FoundFile{Name: name}, true, nil
 	}
 	if v, ok := s.FindOfficialFile(who, itemID, hash); ok {
-		return FoundFile{Name: protocol.OfficialFileName(s, v)}, true, nil
+		f.Name = protocol.OfficialFileName(s, v)
+		if at := slices.IndexFunc(v.EarlierDrafts, func(d official.EarlierDraft) bool { return d.Hash == hash }); at >= 0 {
+			f.LaterDrafts = []string{v.File.Hash}
+			for _, d := range v.EarlierDrafts[at+1:] {
+				f.LaterDrafts = append(f.LaterDrafts, d.Hash)
+			}
+		}
+		return f, true, nil
 	}
 
 	return f, false, nil

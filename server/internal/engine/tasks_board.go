@@ -91,6 +91,7 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 	}
 
 	tasks, err := DecodeTasks(slices.Collect(maps.Values(found)))
+	tasks = slices.DeleteFunc(tasks, isForInformation)
 	for i := range tasks {
 		tasks[i] = tasks[i].AsOf(t.room(), org.DateOf(t.clock.Earliest()))
 	}
@@ -117,6 +118,8 @@ func (t *Tasks) keepForPublicReview(ctx context.Context, person roster.PersonID,
 		switch {
 		case isOld || x.State == task.Withdrawn || x.Parent != "":
 			return true
+		case x.Excerpt != nil: // only its parties and the meeting's secretaries know it
+			return true
 		case x.Source.Meeting == "":
 			return !x.MayActAsAssigner(person) || !slices.Contains(query.Chairs, x.Assigner.Person)
 		}
@@ -136,11 +139,15 @@ func (t *Tasks) OfMeeting(ctx context.Context, id string) ([]task.Task, error) {
 	return slices.DeleteFunc(all, func(found task.Task) bool { return found.Repeat.Period > 0 }), err
 }
 
-// AssignedAtMeeting lists the top-level tasks from a meeting that are not withdrawn. It checks no permissions.
+// AssignedAtMeeting lists the top-level tasks that a meeting has given and that are not withdrawn. It checks no permissions.
 func (t *Tasks) AssignedAtMeeting(ctx context.Context, id string) ([]task.Task, error) {
 	all, err := t.OfMeeting(ctx, id)
-	return slices.DeleteFunc(all, func(found task.Task) bool { return found.Parent != "" || found.State == task.Withdrawn }), err
+	return slices.DeleteFunc(all, func(found task.Task) bool {
+		return found.Parent != "" || found.State == task.Withdrawn || !found.IsOfMeeting()
+	}), err
 }
+
+func isForInformation(t task.Task) bool { return t.IsForInformation }
 
 // IsRestricted reports whether a task comes from a restricted item, or from an item that cannot be loaded.
 func (t *Tasks) IsRestricted(ctx context.Context, source task.Source) bool {

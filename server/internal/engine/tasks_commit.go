@@ -80,11 +80,14 @@ func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command str
 	return plan, nil
 }
 
-// taskRowOf returns the row that represents a task in the task index. The row omits the task's progress history.
+// taskRowOf returns the row that represents a task in the task index. The row omits the task's progress history and handwriting.
 func taskRowOf(t task.Task) (TaskRow, error) {
 	doneAt := entry.Source{At: t.Result.Entry.At}
 	t.Result = task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.ReportedDoneAt(), Entry: doneAt}
 	t.Steps = nil
+	if t.Excerpt != nil {
+		t.Excerpt = &task.Excerpt{Box: t.Excerpt.Box}
+	}
 
 	row := TaskRow{
 		TaskID:     string(t.ID),

@@ -65,6 +65,11 @@ func (r *taskResolver) taskActor(ctx context.Context, person roster.Person, c ta
 		}
 	}
 
+	if assign.Excerpt != nil && !a.MayAssign {
+		s, _ := r.actors.committedStateOf(ctx, assign.Source.Meeting) // checkTaskSourceVisible reports its error
+		a.MayAssign = s.People[person.ID].Member
+	}
+
 	assigner := person.ID
 	if !assign.Assigner.IsZero() {
 		assigner = assign.Assigner.Person

@@ -148,7 +148,7 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 func (d *dataWriter) collectOfficeTasks(ctx context.Context, id string, s meeting.State) error {
 	tasks, err := d.Registry.Tasks().OfMeeting(ctx, id)
 	for _, t := range tasks {
-		if t.Source.Item == "" || s.MaySeeItem(d.reader, t.Source.Item) {
+		if !t.IsForInformation && (t.Source.Item == "" || s.MaySeeItem(d.reader, t.Source.Item)) {
 			d.officeTasks = append(d.officeTasks, t)
 		}
 	}
@@ -365,7 +365,7 @@ func (d *dataWriter) addTasks(ctx context.Context) error {
 	}
 
 	all, err := d.Registry.Tasks().ListForBoard(ctx, d.Person.ID, engine.TaskQuery{MeetingID: d.Meeting, IncludeFinished: true})
-	if err != nil || len(all) == 0 {
+	if err != nil {
 		return err
 	}
 
@@ -379,7 +379,12 @@ func (d *dataWriter) addTasks(ctx context.Context) error {
 		if at := slices.IndexFunc(all, func(listed task.Task) bool { return listed.ID == t.ID }); at >= 0 {
 			all[at] = t
 			files = append(files, taskFiles(t)...)
+		} else if t.IsForInformation && (d.Meeting == "" || d.Meeting == t.Source.Meeting) { // no board lists it
+			all = append(all, t)
 		}
+	}
+	if len(all) == 0 {
+		return nil
 	}
 
 	if err := d.out.AddJSON(folder+"/tasks.json", all); err != nil {

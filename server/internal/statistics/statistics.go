@@ -95,7 +95,7 @@ func (s *Service) addOtherTasks(ctx context.Context, total *sum, visible []proto
 
 	var others []task.Task
 	for _, t := range open {
-		if isCounted[t.ID] || !isVisible[t.Source.Meeting] || org.DateOf(t.AssignedAt) > total.out.Until {
+		if isCounted[t.ID] || t.IsForInformation || !isVisible[t.Source.Meeting] || org.DateOf(t.AssignedAt) > total.out.Until {
 			continue
 		}
 
@@ -196,7 +196,7 @@ func (s *Service) addIfInPeriod(ctx context.Context, total *sum, m protocol.Meet
 
 	tasks, err := s.registry.Tasks().OfMeeting(ctx, m.ID)
 	if err == nil {
-		total.add(m, f, tasks)
+		total.add(m, f, slices.DeleteFunc(tasks, func(t task.Task) bool { return !t.IsOfMeeting() }))
 	}
 
 	return err

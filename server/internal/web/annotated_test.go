@@ -161,7 +161,8 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 	carried := func(item, to, from string) string {
 		return "/v1/meetings/m1/items/" + item + "/documents/" + to + "/position-map?from=" + from
 	}
-	if delegate.callJSON("GET", carried("open", third, second), nil, &m) != 200 || fmt.Sprint(m.Pages) != "[2 0 3]" || len(m.Areas) != 2 {
+	status := delegate.callJSON("GET", carried("open", third, second), nil, &m)
+	if status != 200 || fmt.Sprint(m.Pages) != "[2 0 3]" || len(m.Unchanged) != 2 {
 		t.Errorf("carried: %+v", m)
 	}
 

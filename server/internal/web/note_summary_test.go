@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -103,6 +104,15 @@ func TestNotesOnTheMinutesAreListedAndExported(t *testing.T) { // [H24b] [W7]
 	}
 
 	f.mustEdit("Chủ tọa:", "Chủ tọa: người khác.")
+	next := submit()
+	expect("bí mật n", "đã được thay")
+	if _, strokes := f.chair.exportAnnotated(official.RouteItem, next, "private"); len(strokes) == 0 || strokes[0].ID != "n" {
+		t.Errorf("the next draft has %s", describeStrokes(strokes))
+	}
+
+	f.secretary.erase(next, 1)
+	f.mustEdit("Chủ tọa:", "Chủ tọa: người thứ ba.")
 	submit()
-	expect("đã được thay", "bí mật n")
+	first := "/v1/meetings/" + testMeetingID + "/items/" + official.RouteItem + "/documents/" + hash + "/annotated?layer=private"
+	f.chair.expectError("GET", first, nil, http.StatusNotFound, protocol.CodeNotFound)
 }

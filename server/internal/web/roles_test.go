@@ -263,6 +263,8 @@ var privateNoteCommandsByKind = map[string]struct{ rule, data string }{
 	"layer.clear":           {"W7", `"page":1`},
 	"reading_position.save": {"W9", `"version":1,"page":1`},
 	"page.bookmark":         {"W9", `"version":1,"page":1,"on":true`},
+	"point.set":             {"W9", `"point":{"id":"p","text":"a"}`},
+	"point.move":            {"W9", `"id":"p"`},
 	"speaking_note.set":     {"W9", `"text":"a"`},
 	"meeting.mark_seen":     {"W9", `"page":0`},
 }

@@ -246,6 +246,7 @@ var routeCases = []routeCase{
 	route(protocol.SearchMeeting, "H23", allowParticipants).withQuery("q=open"),
 	route(protocol.SearchAllMeetings, "H24a", allowAnySignedIn).withQuery("q=open"),
 	route(protocol.GetNoteSummary, "H24b", allowParticipants),
+	route(protocol.CarryOverNotes, "W11", allowParticipants),
 	route(protocol.ListNotes, "H24b", allowAnySignedIn),
 	route(protocol.ListEntries, "C51", allowParticipants),
 	route(protocol.ListConnectedPeople, "C20", allowChairOrSecretary),

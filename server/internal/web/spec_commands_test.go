@@ -170,6 +170,8 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"item.set_state 2":         {personAn, "open", nil},
 	"followers.recall":         {personAn, "open", nil},
 	"followers.hold":           {personAn, "open", nil},
+	"passage.show":             {personAn, "open", nil},
+	"passages.forbid":          {personAn, "open", nil},
 	"presenter.give":           {personAn, "open", nil},
 	"presenter.request":        {personBinh, "open", nil},
 	"presenter.cancel_request": {personBinh, "open", []string{"p-binh EXAMPLE presenter.request"}},
@@ -201,15 +203,21 @@ var specExampleSetupsByCommandKind = map[string]struct {
 	"question.mark_answered":   {personAn, "open", []string{"p-vp EXAMPLE questions.enable", "p-binh EXAMPLE question.ask"}},
 	"reading_position.save":    {personBinh, "published", []string{replaceDocumentStep}},
 	"page.bookmark":            {personBinh, "published", []string{replaceDocumentStep}},
-	"speaking_note.set":        {personBinh, "published", nil},
-	"meeting.mark_seen":        {personBinh, "published", nil},
-	"ink.open":                 {personAn, "open", nil},
-	"ink.close":                {personAn, "open", []string{"p-an EXAMPLE ink.open"}},
-	"stroke.add":               {personAn, "open", nil},
-	"strokes.erase":            {personAn, "open", []string{addStrokeStep}},
-	"strokes.replace":          {personAn, "open", []string{addStrokeStep}},
-	"layer.clear":              {personAn, "open", []string{addStrokeStep}},
-	"layer.lock":               {personAn, "open", nil},
+	"point.set":                {personBinh, "published", nil},
+	"point.move": {
+		personBinh,
+		"published",
+		[]string{"p-binh EXAMPLE point.set", `p-binh {"kind":"point.set","data":{"item":"i-03","point":{"id":"pt-2","text":"Hết."}}}`},
+	},
+	"speaking_note.set": {personBinh, "published", nil},
+	"meeting.mark_seen": {personBinh, "published", nil},
+	"ink.open":          {personAn, "open", nil},
+	"ink.close":         {personAn, "open", []string{"p-an EXAMPLE ink.open"}},
+	"stroke.add":        {personAn, "open", nil},
+	"strokes.erase":     {personAn, "open", []string{addStrokeStep}},
+	"strokes.replace":   {personAn, "open", []string{addStrokeStep}},
+	"layer.clear":       {personAn, "open", []string{addStrokeStep}},
+	"layer.lock":        {personAn, "open", nil},
 	"layer.hide": {
 		personAn,
 		"open",
@@ -377,7 +385,7 @@ func (s *specExampleRunner) mustSendCommand(id, person, body string) protocol.Me
 
 	s.sentCountByPerson[person]++
 	stream := protocol.MeetingStream(id)
-	for _, own := range []string{"reading_position.save", "page.bookmark", "speaking_note.set", "meeting.mark_seen"} { // [W9]
+	for _, own := range []string{"reading_position.save", "page.bookmark", `"point.`, "speaking_note.set", "meeting.mark_seen"} { // [W9]
 		if strings.Contains(body, own) {
 			stream = protocol.PrivateStream(id)
 		}

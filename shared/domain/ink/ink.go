@@ -80,9 +80,11 @@ type Stroke struct {
 	Width   int    `json:"width"`
 	Ink     string `json:"ink"`
 	Text    string `json:"text,omitempty"`
-	// AttachedTo is the ID of the highlight on which a Note comments, or "". That stroke may no longer exist.
+	// AttachedTo is the ID of the highlight or the handwriting on which a Note comments, or "". That stroke may no longer exist.
 	AttachedTo string `json:"attached_to,omitempty"`
-	Author     string `json:"author,omitempty"`
+	// Origin is the ID of the first stroke from which this one was made by moving, retyping or erasing a part, or "".
+	Origin string `json:"origin,omitempty"`
+	Author string `json:"author,omitempty"`
 	// At is when the stroke was stored, in Unix milliseconds.
 	At int64 `json:"at,omitempty"`
 }
@@ -106,7 +108,7 @@ func (s Stroke) Normalize() (Stroke, error) {
 	s.Author = ""
 	s.At = 0
 	switch {
-	case !text.ValidID(s.ID):
+	case !text.ValidID(s.ID), s.Origin != "" && !text.ValidID(s.Origin):
 		return s, newOutOfBoundsError("id")
 	case s.Page < 1 || s.Page > MaxPageNumber:
 		return s, newOutOfBoundsError("page")

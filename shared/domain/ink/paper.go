@@ -1,6 +1,10 @@
 package ink
 
-import "math"
+import (
+	"cmp"
+	"math"
+	"slices"
+)
 
 const (
 	// MarginRatio is the width of the margin as a fraction of the page's width.
@@ -50,4 +54,31 @@ func PaperFor(width, height float64, strokes []Stroke) Paper {
 	}
 
 	return p
+}
+
+// Handwriting in the margin is one remark if the vertical gaps between its strokes are less than RemarkGap. It may begin RemarkOverhang
+// inside the page's right edge. Both are in points.
+const (
+	RemarkGap      = 28
+	RemarkOverhang = 48
+)
+
+// NoteGap is the space between two notes in the margin, in points.
+const NoteGap = 6
+
+// NearestFreeTop returns the top, nearest to y, of a band of a sheet that has the height and meets no used box. It sorts used.
+func NearestFreeTop(used []Box, sheet Box, y, height float64) (top float64, ok bool) {
+	slices.SortFunc(used, func(a, b Box) int { return cmp.Compare(a.MinY, b.MinY) })
+	first := sheet.MinY
+	for _, b := range append(slices.Clip(used), Box{MinY: sheet.MaxY + NoteGap}) {
+		last := min(b.MinY-NoteGap, sheet.MaxY) - height
+		// A place below is preferred, so that a reply follows its comment.
+		if t := min(max(y, first), last); first <= last && (!ok || t-y < 2*(y-top)) {
+			top = t
+			ok = true
+		}
+		first = max(first, b.MaxY+NoteGap)
+	}
+
+	return top, ok
 }

@@ -50,3 +50,24 @@ func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 
 	return out
 }
+
+// JoinVersions returns one layer with the strokes of several, of which there is at least one. If there are more, each stroke gets the
+// number of its layer, from 1, as its Version.
+func JoinVersions(layers []Layer) Layer {
+	out := layers[len(layers)-1]
+	if len(layers) == 1 {
+		return out
+	}
+
+	out = out.MapStrokes(func(s Stroke) (Stroke, bool) {
+		s.Version = len(layers)
+		return s, true
+	})
+	for i, l := range layers[:len(layers)-1] {
+		for _, s := range l.StrokesOnPage(0) {
+			s.Version = i + 1
+			out = out.Apply(StrokeAdded{Stroke: s}, s.Author, s.Time())
+		}
+	}
+	return out
+}

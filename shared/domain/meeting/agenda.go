@@ -51,6 +51,8 @@ type AgendaItem struct {
 	Details    ItemDetails `json:"details,omitzero"`
 	Minutes    int         `json:"minutes,omitempty"` // planned duration
 	Restricted bool        `json:"restricted,omitempty"`
+	// RestrictedAt is when an open item was last restricted. It is zero for one that was added so.
+	RestrictedAt time.Time `json:"restricted_at,omitzero"`
 	// Audience is a sorted list of people. For a restricted item, it lists the only people who may see the item. For an
 	// unrestricted item, it lists the invited guests.
 	Audience []PersonID `json:"audience,omitempty"`
@@ -471,6 +473,9 @@ func (s State) applyAgenda(e Event) State {
 		return s.applyItemRemoved(b)
 	case AudienceSet:
 		if i, ok := s.Items[b.ID]; ok {
+			if b.Restricted && !i.Restricted {
+				i.RestrictedAt = e.At
+			}
 			i.Restricted = b.Restricted
 			i.Audience = b.Audience
 			i.Details = b.Details

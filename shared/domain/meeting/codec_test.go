@@ -34,6 +34,10 @@ func sampleField(typ reflect.Type, field string) reflect.Value {
 		}
 	case typ.Kind() == reflect.Slice:
 		v.Set(reflect.Append(v, sampleField(typ.Elem(), field), sampleField(typ.Elem(), field+"2")))
+	case typ.Kind() == reflect.Array:
+		for i := range typ.Len() {
+			v.Index(i).Set(sampleField(typ.Elem(), field))
+		}
 	case typ.Kind() == reflect.Map:
 		v.Set(reflect.MakeMap(typ))
 		v.SetMapIndex(sampleField(typ.Key(), field), sampleField(typ.Elem(), field))

@@ -19,7 +19,8 @@ func TestDecideHandlesEveryCommand(t *testing.T) {
 	_, states := statesByPhase(t)
 	for _, c := range append(sampleCommands(), sampleInkCommands()...) { // TestPermissionMatrix checks that every kind has a sample
 		switch c.(type) {
-		case meeting.SaveReadingPosition, meeting.BookmarkPage, meeting.SetSpeakingNote, meeting.MarkMeetingSeen:
+		case meeting.SaveReadingPosition, meeting.BookmarkPage, meeting.MarkMeetingSeen,
+			meeting.SetPoint, meeting.MovePoint, meeting.SetSpeakingNote:
 			continue // decided on the private notes stream
 		}
 

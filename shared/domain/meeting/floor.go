@@ -175,10 +175,12 @@ func (c Content) applyFloor(e Event) (Content, bool) {
 		c.Floor = c.Floor.SortRequests(b.By, b.People)
 	case FloorGiven:
 		c.Floor = c.Floor.StartSpeech(floor.Speech{Person: b.Person, Kind: b.Type, Since: e.At, Seconds: b.Seconds})
+		c.Passage = nil
 	case SpeechLimited:
 		c.Floor = c.Floor.SetSpeechTimeLimit(b.Seconds)
 	case SpeechEnded:
 		c.Floor = c.Floor.EndSpeech(e.At)
+		c.Passage = nil
 	case SpeakerListClosed:
 		c.Floor.Closed = b.On
 	case QuestionAsked:

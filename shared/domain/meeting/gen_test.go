@@ -263,6 +263,10 @@ func genValue(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 		for range rapid.IntRange(0, 3).Draw(t, field) {
 			v = reflect.Append(v, genValue(t, typ.Elem(), field))
 		}
+	case reflect.Array:
+		for i := range typ.Len() {
+			v.Index(i).Set(genValue(t, typ.Elem(), field))
+		}
 	case reflect.Map:
 		v = reflect.MakeMap(typ)
 		for range rapid.IntRange(0, 3).Draw(t, field) {

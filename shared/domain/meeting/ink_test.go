@@ -31,6 +31,8 @@ func sampleInkCommands() []meeting.Command {
 		meeting.SaveReadingPosition{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Version: 1, Page: 2}},
 		meeting.BookmarkPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Version: 1, Page: 2}, On: true},
 		meeting.SetSpeakingNote{Item: "alpha", Text: "Đề nghị làm rõ"},
+		meeting.SetPoint{Item: "alpha", Point: meeting.Point{ID: "p", Text: "Đề nghị làm rõ"}},
+		meeting.MovePoint{Item: "alpha", ID: "p"},
 		meeting.MarkMeetingSeen{},
 	}
 }

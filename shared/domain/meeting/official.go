@@ -223,11 +223,13 @@ func (s State) ReadableFilesOf(who PersonID, v OfficialVersion) []official.File 
 	return v.Files()
 }
 
-// FindOfficialFile returns the version that has a file, if the person may read it under an item, or under any if item is "".
+// FindOfficialFile returns the version that has a file or an earlier draft, if the person may read it under an item, or under any if
+// item is "".
 func (s State) FindOfficialFile(who PersonID, item ItemID, hash string) (OfficialVersion, bool) {
 	isWanted := func(f official.File) bool { return f.Hash == hash }
 	for _, v := range s.ReadableOfficialVersions(who) {
-		if (item == "" || item == v.Ref.RouteItem()) && slices.ContainsFunc(s.ReadableFilesOf(who, v), isWanted) {
+		isDraft := slices.ContainsFunc(s.readableDraftsOf(who, v), func(d official.EarlierDraft) bool { return isWanted(d.File) })
+		if (item == "" || item == v.Ref.RouteItem()) && (isDraft || slices.ContainsFunc(s.ReadableFilesOf(who, v), isWanted)) {
 			return v, true
 		}
 	}

@@ -182,25 +182,28 @@ func (d *decision) showPage(c ShowPage) error {
 		d.onBehalfOf = onBehalf
 	}
 
-	doc, ok := content.Document(c.Document)
-	if !ok {
-		return newRefusal(NotFound, "document")
-	}
-
-	v, ok := doc.Version(c.Version)
-	if !ok {
-		return newRefusal(NotFound, "version")
-	}
-	if c.Page < 1 || c.Page > v.Pages {
-		return newRefusal(Invalid, "page")
-	}
-
-	place := PageRef{Document: doc.ID, Version: v.Number, Page: c.Page}
-	if place != content.Shown {
+	place, err := content.findPage(c.PageRef)
+	if err == nil && place != content.Shown {
 		d.emit(c.Item, PageShown{place})
 	}
+	return err
+}
 
-	return nil
+// findPage returns a page of the item's documents, with the number of its version in place of 0.
+func (c Content) findPage(p PageRef) (PageRef, error) {
+	doc, ok := c.Document(p.Document)
+	if !ok {
+		return p, newRefusal(NotFound, "document")
+	}
+
+	v, ok := doc.Version(p.Version)
+	if !ok {
+		return p, newRefusal(NotFound, "version")
+	}
+	if p.Page < 1 || p.Page > v.Pages {
+		return p, newRefusal(Invalid, "page")
+	}
+	return PageRef{Document: doc.ID, Version: v.Number, Page: p.Page}, nil
 }
 
 // initialPresenter returns who presents an item when it starts: its reporter, or else the reporter's stand-in, or else
@@ -250,6 +253,7 @@ var _ = declareEvents(StreamItem, inItem(Content.applyPresentation),
 	PresenterRequested{},
 	PresenterRequestCancelled{},
 	PageShown{},
+	PassageShown{},
 	FollowersRecalled{},
 	FollowersHeld{},
 )
@@ -258,6 +262,7 @@ func (c Content) applyPresentation(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case PresenterSet:
 		c.Presenter = b.Person
+		c.Passage = nil
 		c.PresenterRequests = without(c.PresenterRequests, b.Person)
 	case PresenterRequested:
 		c.PresenterRequests = append(slices.Clip(without(c.PresenterRequests, b.Person)), b.Person)
@@ -265,7 +270,10 @@ func (c Content) applyPresentation(e Event) (Content, bool) {
 		c.PresenterRequests = without(c.PresenterRequests, b.Person)
 	case PageShown:
 		c.Shown = b.PageRef
+		c.Passage = nil
 		c = c.trackFurthestPage()
+	case PassageShown:
+		c.Passage = b.Lines
 	case FollowersRecalled:
 		c.RecallCount++
 	case FollowersHeld:

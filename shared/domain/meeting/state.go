@@ -58,6 +58,8 @@ type Content struct {
 	PresenterRequests []PersonID `json:"presenter_requests,omitempty"`
 	// Shown is the presented page. Its Page is 0 until something is shown.
 	Shown PageRef `json:"shown,omitzero"`
+	// Passage has the ShowPassage.Lines that are pointed out on that page, until the page, the speaker or the presenter changes.
+	Passage [][4]float64 `json:"passage,omitempty"`
 	// RecallCount counts the RecallFollowers commands. A client returns to the presented page when the count grows.
 	RecallCount int `json:"recall_count,omitempty"`
 	// FollowersHeld is true while the chair asks everyone not to read ahead of the presenter. FurthestPages lists, for
@@ -106,6 +108,8 @@ type State struct {
 	ProjectorView ProjectorView `json:"projector_view,omitempty"`
 	// ShowSpeakerClock is true if the projectors show the speaker's time.
 	ShowSpeakerClock bool `json:"show_speaker_clock,omitempty"`
+	// ForbidsPassages is true if a speaker may not show a passage to the room.
+	ForbidsPassages bool `json:"forbids_passages,omitempty"`
 	// ActingSecretaries lists the secretaries who may act for the chair. Sorted.
 	ActingSecretaries []PersonID `json:"acting_secretaries,omitempty"`
 	// ActingWithoutConsent is the subset of ActingSecretaries who act without the chair's consent. Sorted.
@@ -183,4 +187,4 @@ func (s State) Exists() bool { return s.Phase != "" }
 
 // ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
 // discarded and the state is rebuilt from the events.
-const ReducerVersion = 34
+const ReducerVersion = 35

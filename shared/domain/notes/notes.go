@@ -1,8 +1,8 @@
-// Package notes holds one person's private annotations, bookmarks, speaking notes and reading positions in one meeting.
+// Package notes holds one person's private annotations, bookmarks, points and reading positions in one meeting.
 // It is a separate state machine, in a stream that only its owner's devices read; none of it enters the meeting's event log.
 //
 // It accepts the annotation commands of package meeting (AddStroke, EraseStrokes, ReplaceStrokes, ClearLayer) and the
-// commands SaveReadingPosition, BookmarkPage, SetSpeakingNote and MarkMeetingSeen. It has no clock,
+// commands SaveReadingPosition, BookmarkPage, SetPoint, MovePoint, SetSpeakingNote and MarkMeetingSeen. It has no clock,
 // randomness or I/O.
 package notes
 
@@ -29,14 +29,14 @@ const (
 
 // ReducerVersion is the version of the logic in Apply. A stored snapshot that was made with a different version is
 // ignored.
-const ReducerVersion = 6
+const ReducerVersion = 7
 
 // State is a person's notes in a meeting. It is immutable: Apply never modifies its argument. The zero State is empty.
 type State struct {
 	layers                  map[meeting.LayerID]ink.Layer
 	readingPositionByLayer  map[meeting.LayerID]Position // last reading positions
 	bookmarks               map[meeting.LayerID]map[pageKey]Position
-	speakingNotes           map[meeting.ItemID]speakingNote
+	points                  map[meeting.ItemID]pointList
 	firstSeenAt, lastSeenAt time.Time // when the meeting was viewed
 }
 
@@ -49,6 +49,14 @@ type Event struct {
 
 // Layer returns the annotations on a document.
 func (s State) Layer(id meeting.LayerID) ink.Layer { return s.layers[id] }
+
+// LayersOf returns the layers with the IDs meeting.Document.LayerIDs, for ink.JoinVersions.
+func (s State) LayersOf(item meeting.ItemID, d meeting.Document) (out []ink.Layer) {
+	for _, id := range d.LayerIDs(item) {
+		out = append(out, s.layers[id])
+	}
+	return out
+}
 
 // LayerIDs returns the annotated documents, sorted.
 func (s State) LayerIDs() []meeting.LayerID {
@@ -78,6 +86,10 @@ func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*E
 	switch c := c.(type) {
 	case meeting.MarkMeetingSeen:
 		return s.decideMarkMeetingSeen(c, at), nil
+	case meeting.SetPoint:
+		return s.decideSetPoint(c, at)
+	case meeting.MovePoint:
+		return s.decideMovePoint(c, at)
 	case meeting.SetSpeakingNote:
 		return s.decideSetSpeakingNote(c, at)
 	case meeting.AddStroke:
@@ -133,13 +145,15 @@ func (s State) exceededLimit() string {
 		weight += l.SizeBytes()
 	}
 
-	for _, n := range s.speakingNotes {
-		weight += len(n.Text)
+	for _, list := range s.points {
+		for _, p := range list.Points {
+			weight += len(p.Text) + len(p.ID)*(1+len(p.Marks))
+		}
 	}
 
 	switch {
-	case len(s.speakingNotes) > MaxSpeakingNotes:
-		return "speaking notes"
+	case len(s.points) > MaxItemsWithPoints:
+		return "points"
 	case len(s.layers) > MaxDocuments:
 		return "documents"
 	case strokes > MaxStrokes:
@@ -161,8 +175,11 @@ func Apply(s State, e Event) State {
 		return s
 	}
 
-	if b, ok := e.Body.(SpeakingNoteSet); ok {
-		return s.withSpeakingNote(e.Layer.Item, speakingNote{b.Text, e.At})
+	switch b := e.Body.(type) {
+	case PointsSet:
+		return s.withPoints(e.Layer.Item, pointList{b.Points, e.At})
+	case SpeakingNoteSet:
+		return s.withPoints(e.Layer.Item, pointList{withSpeakingNote(s.Points(e.Layer.Item), b.Text), e.At})
 	}
 	if !text.ValidID(string(e.Layer.Item)) || !text.ValidID(string(e.Layer.Document)) {
 		return s
@@ -235,6 +252,8 @@ func decodeBody(in encodedEvent, data []byte) (ink.Body, error) {
 		return decodeBodyAs[PositionSaved](in)
 	case in.V == 1 && in.Kind == BookmarkSet{}.Kind():
 		return decodeBodyAs[BookmarkSet](in)
+	case in.V == 1 && in.Kind == PointsSet{}.Kind():
+		return decodeBodyAs[PointsSet](in)
 	case in.V == 1 && in.Kind == SpeakingNoteSet{}.Kind():
 		return decodeBodyAs[SpeakingNoteSet](in)
 	case in.V == 1 && in.Kind == MeetingSeen{}.Kind():
@@ -262,7 +281,14 @@ type savedState struct {
 	Seen      time.Time       `json:"seen,omitzero"`
 	FirstSeen time.Time       `json:"first_seen,omitzero"`
 
-	SpeakingNotes map[meeting.ItemID]speakingNote `json:"speaking_notes,omitempty"`
+	Points map[meeting.ItemID]pointList `json:"points,omitempty"`
+	// SpeakingNotes is only in the copy that a device of release 0.1.0 has stored.
+	SpeakingNotes map[meeting.ItemID]savedSpeakingNote `json:"speaking_notes,omitempty"`
+}
+
+type savedSpeakingNote struct {
+	Text string    `json:"text"`
+	At   time.Time `json:"at"`
 }
 
 type savedLayer struct {
@@ -273,7 +299,7 @@ type savedLayer struct {
 
 // Snapshot encodes the notes.
 func (s State) Snapshot() ([]byte, error) {
-	out := savedState{Layers: []savedLayer{}, SpeakingNotes: s.speakingNotes}
+	out := savedState{Layers: []savedLayer{}, Points: s.points}
 	for _, id := range s.LayerIDs() {
 		out.Layers = append(out.Layers, savedLayer{Item: id.Item, Document: id.Document, Layer: s.layers[id]})
 	}
@@ -290,7 +316,10 @@ func Restore(snapshot []byte) (State, error) {
 		return State{}, fmt.Errorf("notes: %w", err)
 	}
 
-	s := State{layers: make(map[meeting.LayerID]ink.Layer, len(in.Layers)), speakingNotes: in.SpeakingNotes}
+	s := State{layers: make(map[meeting.LayerID]ink.Layer, len(in.Layers)), points: in.Points}
+	for item, note := range in.SpeakingNotes {
+		s = s.withPoints(item, pointList{withSpeakingNote(nil, note.Text), note.At})
+	}
 	for _, k := range in.Layers {
 		s.layers[meeting.LayerID{Item: k.Item, Document: k.Document}] = k.Layer
 	}

@@ -82,8 +82,8 @@ func (s State) Bookmarks(id meeting.LayerID) []Position {
 	})
 }
 
-// HasWriting reports whether there are annotations or speaking notes.
-func (s State) HasWriting() bool { return len(s.LayerIDs()) > 0 || len(s.itemsWithSpeakingNotes()) > 0 }
+// HasWriting reports whether there are annotations or points.
+func (s State) HasWriting() bool { return len(s.LayerIDs()) > 0 || len(s.itemsWithPoints()) > 0 }
 
 // HasWritingOrBookmarks reports whether there is anything besides reading positions.
 func (s State) HasWritingOrBookmarks() bool { return s.HasWriting() || s.bookmarkCount() > 0 }

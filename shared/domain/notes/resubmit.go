@@ -6,8 +6,8 @@ import (
 )
 
 // CommandsToRestoreLostNotes compares s with an earlier state. It returns the commands that restore the strokes,
-// speaking notes, bookmarks and reading positions that s has lost. The commands remove nothing from s, except that a
-// speaking note replaces an older one.
+// points, bookmarks and reading positions that s has lost. The commands remove nothing from s, except that a
+// point replaces an older one.
 func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command) {
 	for _, id := range earlier.LayerIDs() {
 		was := earlier.Layer(id)
@@ -23,11 +23,15 @@ func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command)
 		}
 	}
 
-	for _, item := range earlier.itemsWithSpeakingNotes() {
-		was := earlier.speakingNotes[item]
-		now := s.speakingNotes[item]
-		if was.Text != now.Text && !was.At.Before(now.At) {
-			out = append(out, meeting.SetSpeakingNote{Item: item, Text: was.Text, Replaces: text.BaseOf(now.Text)})
+	for _, item := range earlier.itemsWithPoints() {
+		for _, was := range earlier.Points(item) {
+			var now Point
+			if i := indexOfPoint(s.Points(item), was.ID); i >= 0 {
+				now = s.Points(item)[i]
+			}
+			if !was.Equal(now) && !earlier.points[item].At.Before(s.points[item].At) {
+				out = append(out, meeting.SetPoint{Item: item, Point: was, Replaces: text.BaseOf(now.Text)})
+			}
 		}
 	}
 

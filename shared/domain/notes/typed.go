@@ -2,17 +2,19 @@ package notes
 
 import "phonghop/shared/domain/meeting"
 
-// TypedNote is the text of an annotation, and where it was written. A speaking note has only an item.
+// TypedNote is the text of an annotation, and where it was written. That of a point has only an item.
 type TypedNote struct {
 	Layer         meeting.LayerID
 	Version, Page int
 	Text          string
 }
 
-// TypedNotes returns the speaking notes, and then the annotations that have text, ordered by document and then by age.
+// TypedNotes returns the texts of the points, and then the annotations that have text, ordered by document and then by age.
 func (s State) TypedNotes() (out []TypedNote) {
-	for _, item := range s.itemsWithSpeakingNotes() {
-		out = append(out, TypedNote{Layer: meeting.LayerID{Item: item}, Text: s.SpeakingNote(item)})
+	for _, item := range s.itemsWithPoints() {
+		if text := s.TextOfPoints(item); text != "" {
+			out = append(out, TypedNote{Layer: meeting.LayerID{Item: item}, Text: text})
+		}
 	}
 
 	for _, id := range s.LayerIDs() {

@@ -45,6 +45,8 @@ const (
 	TaskHelp     Kind = "task_help"
 	TaskReview   Kind = "task_review"   // confirming or returning the result
 	TaskDecision Kind = "task_decision" // on a question, a request, or an assignee who has left
+	// TaskReading is a passage that was passed on for information. Nobody waits for it, and it has no reminder.
+	TaskReading Kind = "task_reading"
 	// TaskNews is an instruction to people who owe nothing any more, such as a withdrawal. It has a notice, but no row and no reminder.
 	TaskNews Kind = "task_news"
 	// TaskRemoval is like TaskNews, for the assignee whom a reassignment has replaced.

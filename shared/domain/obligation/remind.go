@@ -90,7 +90,7 @@ func (s Schedule) Reminds(o Obligation, lastNotice time.Time) bool {
 	rules := o.reminderRules()
 	span := s.morningsSince(o, lastNotice)
 	switch due := s.morningOf(o.Due); {
-	case o.Kind.IsNews(), o.Kind.IsDueAtMeeting() && !o.Due.IsZero() && s.now.After(o.Due):
+	case o.Kind.IsNews(), o.Kind == TaskReading, o.Kind.IsDueAtMeeting() && !o.Due.IsZero() && s.now.After(o.Due):
 		return false
 	case o.Due.IsZero(): // work without a deadline may take any time, but a response may not
 		isResponse := o.Kind != TaskResult && o.Kind != TaskHelp && !o.Lapses

@@ -14,6 +14,10 @@ const NewsPeriod = 7 * 24 * time.Hour
 // OfTask returns the obligations of a task as task.Task.AsOf gives it. It needs no history. They have no Secretaries, because those
 // follow from the task's meeting.
 func OfTask(t task.Task) []Obligation {
+	if t.IsForInformation {
+		return withDebtors([]Obligation{taskReading(t)})
+	}
+
 	all := []Obligation{taskDecision(t), taskNews(t), taskRemoval(t)}
 	switch {
 	case t.State == task.Submitted:
@@ -72,6 +76,15 @@ func taskResult(t task.Task) Obligation {
 	case t.Assignee.Person == "":
 		o.OwedByName = t.Assignee.Name
 	case t.Assignee.RemovedAt.IsZero():
+		o.OwedBy = unique(t.Assignee.Person)
+	}
+	return o
+}
+
+func taskReading(t task.Task) Obligation {
+	o := aboutTask(TaskReading, t)
+	o.Occasion = instruction(t)
+	if !t.IsFinished() && t.Assignee.RemovedAt.IsZero() {
 		o.OwedBy = unique(t.Assignee.Person)
 	}
 	return o

@@ -264,6 +264,7 @@ func (d Document) changeStates(from, to State) {
 func (v Version) apply(e Event, action Action) Version {
 	switch e := e.(type) {
 	case VersionSubmitted:
+		v = v.withFileAsEarlierDraft(e.File)
 		v.State = Submitted
 		v.Submitted = action
 		v.Returned = Action{}
@@ -276,6 +277,7 @@ func (v Version) apply(e Event, action Action) Version {
 		v.Signers = e.Signers
 	case CommentsRequested:
 		v.CommentsUntil = e.Until
+		v.WasCirculated = true
 	case Commented:
 		v.Commenters = append(slices.Clip(v.Commenters), action.By)
 	case VersionReturned:

@@ -181,6 +181,10 @@ type Version struct {
 	State   State `json:"state"`
 	// File is the PDF that was submitted last. Approval freezes it. Its number and date are blank.
 	File File `json:"file,omitzero"`
+	// EarlierDrafts has the last MaxEarlierDrafts generated files that were submitted before it, oldest first.
+	EarlierDrafts []EarlierDraft `json:"earlier_drafts,omitempty"`
+	// WasCirculated means that the members were asked to comment on File.
+	WasCirculated bool `json:"was_circulated,omitempty"`
 	// TextDigest is a hash of the text of File. The server uses it to detect that the text or the facts have changed.
 	TextDigest string  `json:"text_digest,omitempty"`
 	Anchors    Anchors `json:"anchors,omitzero"`
@@ -309,6 +313,28 @@ func (v Version) HasTimestampedSignature() bool {
 	return v.IsSignedDigitally() && slices.ContainsFunc(v.Revisions, func(r Revision) bool {
 		return slices.ContainsFunc(r.Signatures, func(s Signature) bool { return s.Timestamped })
 	})
+}
+
+// MaxEarlierDrafts limits Version.EarlierDrafts.
+const MaxEarlierDrafts = 20
+
+// EarlierDraft is a file that a later submission of the same version has replaced.
+type EarlierDraft struct {
+	File
+	Submitted     time.Time       `json:"submitted"`
+	ReturnedBy    roster.PersonID `json:"returned_by,omitempty"`
+	WasCirculated bool            `json:"was_circulated,omitempty"`
+}
+
+// withFileAsEarlierDraft prepares the submission of the next file.
+func (v Version) withFileAsEarlierDraft(next File) Version {
+	if v.File.Hash != "" && v.File != next && v.Source.Hash == "" {
+		drafts := slices.DeleteFunc(slices.Clone(v.EarlierDrafts), func(d EarlierDraft) bool { return d.File == next })
+		drafts = append(drafts, EarlierDraft{v.File, v.Submitted.At, v.Returned.By, v.WasCirculated})
+		v.EarlierDrafts = drafts[max(len(drafts)-MaxEarlierDrafts, 0):]
+	}
+	v.WasCirculated = !v.CommentsUntil.IsZero()
+	return v
 }
 
 // Files returns the files that all readers of the version get, oldest first.

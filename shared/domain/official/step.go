@@ -90,6 +90,7 @@ func (d Document) ReadableBy(w Viewer) Document {
 			v = Version{Version: v.Version, State: v.State}
 		} else {
 			v.Commenters = nil
+			v.EarlierDrafts = nil
 			v.Readers = nil
 			v.NextScan = File{}
 			if v.WasIssued() {

@@ -27,6 +27,9 @@ type Assign struct {
 	Every Interval `json:"every,omitempty"`
 	// IsImported marks a task from a list that the office kept before. Its Due may have passed.
 	IsImported bool `json:"is_imported,omitempty"`
+	// Excerpt and IsForInformation are as in Task. A subtask takes the Excerpt of its parent.
+	Excerpt          *Excerpt `json:"excerpt,omitempty"`
+	IsForInformation bool     `json:"is_for_information,omitempty"`
 }
 
 // Assigned is the first event of every task.
@@ -45,6 +48,8 @@ type Assigned struct {
 	Group             ID         `json:"group,omitempty"`
 	Repeat            Repeat     `json:"repeat,omitzero"`
 	IsImported        bool       `json:"is_imported,omitempty"`
+	Excerpt           *Excerpt   `json:"excerpt,omitempty"`
+	IsForInformation  bool       `json:"is_for_information,omitempty"`
 }
 
 // SubtaskAssigned records that the assignee created a subtask.
@@ -84,6 +89,7 @@ func (c Assign) decide(d *decision) error {
 		given.AncestorAssigners = append(slices.Clip(parent.AncestorAssigners), parent.Assigner.Person)
 		given.Assigner = parent.Assignee
 		given.Source = parent.Source
+		given.Excerpt = parent.Excerpt
 		d.emit(given)
 		d.emit(SubtaskAssigned{Ref: Ref{c.Parent}, Part: c.Task, To: given.Assignee})
 		return nil
@@ -130,15 +136,27 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 		return assigned, err
 	}
 
+	if c.Excerpt != nil && c.Every != "" {
+		return assigned, newRefusal(meeting.Invalid, "every")
+	}
+	assigned.IsForInformation = c.IsForInformation
+	if assigned.Excerpt, err = c.Excerpt.normalize(assigned.Source); err != nil {
+		return assigned, err
+	}
+
 	// A meeting may be written up after the deadlines that it set.
-	mayHavePassed := (c.Source.Meeting != "" || c.IsImported) && c.Parent == ""
+	mayHavePassed := ((c.Source.Meeting != "" && c.Excerpt == nil) || c.IsImported) && c.Parent == ""
 	assigned.Due, err = d.checkDueDate(c.Due, c.IssuedAt, mayHavePassed)
 	return assigned, err
 }
 
 // checkAssign checks that the actor may assign the task or subtask.
 func (d *decision) checkAssign(c Assign, assigned Assigned) error {
-	if c.Parent == "" {
+	if c.IsForInformation {
+		if err := d.checkForInformation(c, assigned); err != nil {
+			return err
+		}
+	} else if c.Parent == "" {
 		mayAssign := d.actor.MayAssign
 		if assigner := assigned.Assigner.Person; assigner != d.actor.Person {
 			mayAssign = slices.Contains(d.actor.MayAssignFor, assigner)
@@ -164,7 +182,7 @@ func (d *decision) checkSubtask(c Assign, assigned Assigned) error {
 		return newRefusal(meeting.NotFound, "parent")
 	case parent.Assignee.Person != d.actor.Person || assigned.Assigner.Person != d.actor.Person:
 		return newRefusal(meeting.NotAllowed, c.Kind())
-	case parent.IsFinished() || parent.State == Submitted:
+	case parent.IsFinished() || parent.State == Submitted || parent.IsForInformation:
 		return newRefusal(meeting.BadState, string(parent.State))
 	case assigned.Assignee.Person == d.actor.Person || parent.IsInAssignerChain(assigned.Assignee.Person):
 		return newRefusal(meeting.DelegationCycle, "assignee")
@@ -221,6 +239,8 @@ func newTask(e Event, b Assigned) Task {
 		Group:             b.Group,
 		Repeat:            b.Repeat,
 		IsImported:        b.IsImported,
+		Excerpt:           b.Excerpt,
+		IsForInformation:  b.IsForInformation,
 		AssignedAt:        e.At,
 		Since:             e.At,
 		UpdatedAt:         e.At,

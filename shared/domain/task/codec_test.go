@@ -32,6 +32,12 @@ func sampleValue(typ reflect.Type, field string) reflect.Value {
 		v.Set(reflect.Append(v, sampleValue(typ.Elem(), field), sampleValue(typ.Elem(), field+"2")))
 	case typ.Kind() == reflect.Int, typ.Kind() == reflect.Int64:
 		v.SetInt(int64(len(field)))
+	case typ.Kind() == reflect.Array:
+		for i := range typ.Len() {
+			v.Index(i).Set(sampleValue(typ.Elem(), field))
+		}
+	case typ.Kind() == reflect.Float64:
+		v.SetFloat(float64(len(field)) + 0.25)
 	case typ.Kind() == reflect.Bool:
 		v.SetBool(true)
 	case typ.Kind() == reflect.String:

@@ -18,6 +18,9 @@ func Decide(list List, a Actor, c Command, at time.Time) ([]Event, error) {
 		return nil, err
 	}
 
+	if !a.IsServer && !d.task.admits(c) {
+		return nil, newRefusal(meeting.BadState, "is_for_information")
+	}
 	if err := c.decide(d); err != nil {
 		return nil, err
 	}

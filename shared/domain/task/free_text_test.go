@@ -30,7 +30,9 @@ var appendOnlyKinds = []string{
 var restatingKinds = []string{"rsvp.give", "floor.request", "recusal.declare", "attendance.correct", "vote.cast", "consultation.answer"}
 
 // codeFields lists the fields of type string that nobody types. Entry has only the name of a file.
-var codeFields = []string{"ID", "Hash", "Key", "PlanDigest", "Entry", "Rule", "Rules", "Due", "Subject", "Meeting", "Result", "Request"}
+var codeFields = []string{
+	"ID", "Before", "Hash", "Key", "PlanDigest", "Entry", "Rule", "Rules", "Due", "Subject", "Meeting", "Result", "Request",
+}
 
 // hasFreeText reports whether a type has a field that a person may have typed.
 func hasFreeText(t reflect.Type) bool {

@@ -29,6 +29,9 @@ func (c Accept) decide(d *decision) error {
 }
 
 func (TaskAccepted) apply(t Task, step *HistoryStep) Task {
+	if t.IsForInformation {
+		return t.withState(Confirmed, step.At)
+	}
 	return t.withState(Accepted, step.At)
 }
 

@@ -37,7 +37,7 @@ func (t Task) CompletedAt() time.Time {
 }
 
 // Stats holds the task counts for one unit (department) and one month. It covers the tasks assigned to the unit's
-// people in that month, except withdrawn tasks.
+// people in that month, except withdrawn tasks and those for information.
 type Stats struct {
 	Unit  string `json:"unit"`  // empty if the unit is unknown
 	Month string `json:"month"` // 2006-01
@@ -57,7 +57,7 @@ func ComputeStats(tasks []Task, calendar workday.Calendar, now time.Time) []Stat
 	count := workdayIndexFor(tasks, calendar, now)
 	by := map[[2]string]Stats{}
 	for _, t := range tasks {
-		if t.State == Withdrawn {
+		if t.State == Withdrawn || t.IsForInformation {
 			continue
 		}
 

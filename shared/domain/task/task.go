@@ -233,6 +233,10 @@ type Task struct {
 	Repeat Repeat `json:"repeat,omitzero"`
 	// IsImported is true for a task from a list that the office kept before.
 	IsImported bool `json:"is_imported,omitempty"`
+	// Excerpt is nil unless the task was given from a mark on a page. It must not be modified.
+	Excerpt *Excerpt `json:"excerpt,omitempty"`
+	// IsForInformation means that the assignee only has to read the Excerpt. Accepting completes the task, and no report counts it.
+	IsForInformation bool `json:"is_for_information,omitempty"`
 
 	AssignedAt time.Time `json:"assigned_at"`
 	State      State     `json:"state,omitempty"`

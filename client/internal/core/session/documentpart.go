@@ -109,7 +109,7 @@ func tilePart(r DocumentRef, page, width, x, y int) documentPart {
 // document version (earlierVersionHash) to positions in version r.
 func anchorMapPart(r DocumentRef, oldHash string) documentPart {
 	call := protocol.GetPositionMap.At(r.Meeting, string(r.Item), r.Hash).Query("from", oldHash).Call
-	return documentPart{ref: r, cacheBaseName: "c-" + oldHash, mayBeProvisional: true, call: call, validate: func(data []byte) error {
+	return documentPart{ref: r, cacheBaseName: "map-" + oldHash, mayBeProvisional: true, call: call, validate: func(data []byte) error {
 		return json.Unmarshal(data, new(reanchor.Map))
 	}}
 }

@@ -111,8 +111,8 @@ func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 		t.Errorf("notes %s marks %s", rows, marks)
 	}
 
-	// Removing a bookmark that moved to the new version removes it from its original version. Erasing creates a
-	// different stroke.
+	// Removing a bookmark that moved to the new version removes it from its original version. Undoing an erasure
+	// restores the stroke on its own version.
 	d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 3, 4))
 	d.mustSucceed(d.Reader.ToggleBookmark(id, d.Reader.CurrentPosition(id)))
 	v := d.Annotations.Ink(id)
@@ -130,7 +130,7 @@ func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 	}
 
 	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommandCount == 0 })
-	if got := describeAnnotations(d, b, 2, 3); got != "1! 1! 0" {
+	if got := describeAnnotations(d, b, 2, 3); got != "1! 1! 1" {
 		t.Errorf("on the second version: %s", got)
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"phonghop/client/internal/feature/reader"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/notes"
 	"phonghop/shared/notesummary"
 )
 
@@ -18,7 +19,7 @@ func (d *testDevice) annotatedPages(meetingID string) (out []notesummary.Page) {
 	return out
 }
 
-func TestSpeakingNoteWrittenOfflineIsFoundAndSurvivesARestore(t *testing.T) {
+func TestPointWrittenOfflineIsFoundAndSurvivesARestore(t *testing.T) {
 	const text = "Đề nghị sửa chữa trạm y tế"
 	b := newInkFixtureIn(t, servertest.New(t))
 	d := b.reader
@@ -27,11 +28,11 @@ func TestSpeakingNoteWrittenOfflineIsFoundAndSurvivesARestore(t *testing.T) {
 	backup := b.room.Backup()
 	isOnServer := func() bool {
 		own, _ := b.room.Services().Notes.Notes(t.Context(), servertest.Delegate, id)
-		return own.SpeakingNote(item) == text && d.Device.SessionView().PendingCommandCount == 0
+		return own.TextOfPoints(item) == text && d.Device.SessionView().PendingCommandCount == 0
 	}
 	b.room.Stop()
-	d.mustSucceed(d.Annotations.SetSpeakingNote(id, item, text, ""))
-	d.waitFor("the note", func() bool { return d.Annotations.SpeakingNote(id, item).Text == text })
+	d.mustSucceed(d.Annotations.SetPoint(id, item, notes.Point{ID: "p", Text: text}, ""))
+	d.waitFor("the note", func() bool { return len(d.Annotations.Points(id, item).Points) == 1 })
 	b.room.Start()
 	d.waitFor("the note on the server", isOnServer)
 

@@ -25,7 +25,7 @@ type changesLoad struct {
 func (l *changesLoad) refusal(v session.View) error {
 	m := v.Meetings[l.ref.Meeting]
 	for _, hash := range []string{l.ref.Hash, l.oldHash} {
-		if !hasVersion(m, l.ref.Item, hash) {
+		if _, isOfficial := m.FindOfficialFile(v.Me.ID, l.ref.Item, hash); !isOfficial && !hasVersion(m, l.ref.Item, hash) {
 			return device.NewError(protocol.CodeNotFound)
 		}
 		if code := v.FileStatesIn(l.ref.Meeting)(l.ref.Item, hash).Refusal(meeting.FormExact); code != "" {

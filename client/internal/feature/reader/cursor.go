@@ -75,8 +75,8 @@ type File struct {
 	PageCount int // 0 until the file has loaded
 }
 
-// View returns the view of a page, which is clamped to the file. The hash takes the place of the document's ID, so notes
-// never appear on another rendering of the same text.
+// View returns the view of a page, which is clamped to the file. The hash takes the place of the document's ID; see
+// meeting.State.DocumentOfLayer.
 func (f File) View(page int) View {
 	page = max(page, 1)
 	if f.PageCount > 0 {
@@ -93,6 +93,11 @@ func (f File) View(page int) View {
 		HasPreviousPage: page > 1,
 		HasNextPage:     page < f.PageCount,
 	}
+}
+
+// IsFile reports whether the view is that of a File.
+func (v View) IsFile() bool {
+	return v.DocumentHash != "" && string(v.Position.Place.Document) == v.DocumentHash
 }
 
 // FileView is like ViewAt for a file. The view is read-only unless the user takes part in the file's meeting, because

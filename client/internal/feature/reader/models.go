@@ -28,6 +28,10 @@ type View struct {
 	// Viewport is the part of the page that the presenter sees. It is nil if the user does not follow the presenter, or
 	// if the presenter's viewport is not known.
 	Viewport *session.Viewport
+	// Passage is meeting.Content.Passage, if this is the presented page.
+	Passage [][4]float64
+	// PassagesForbidden is the chair's rule, and CanForbidPassages is true if the user may change it.
+	PassagesForbidden, CanForbidPassages bool
 	// Followers counts who follows the presenter. It is set only for the presenter and the chair.
 	Followers         session.FollowerCounts
 	HasFollowerCounts bool

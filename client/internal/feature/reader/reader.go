@@ -55,6 +55,9 @@ func readerView(v session.View, meetingID string, f PresenterFollowState, device
 	out.CanPresentCurrentPage = pos.Item == c.State.Current &&
 		c.WouldCommandChangeState(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
 
+	if content := s.Contents[pos.Item]; pos.Item == s.Current && content.Shown == pos.Place {
+		out.Passage = content.Passage
+	}
 	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(pos.Item))]; ok && out.IsFollowingPresenter && part.Page == pos.Place {
 		out.Viewport = &part
 	}
@@ -69,6 +72,8 @@ func (c meetingContext) fillPresenterActions(out *View) {
 	}
 
 	out.CurrentItem = cur
+	out.PassagesForbidden = c.State.ForbidsPassages
+	out.CanForbidPassages = c.WouldCommandChangeState(meeting.ForbidPassages{On: !out.PassagesForbidden})
 	out.CanWithdrawPresenterRequest = c.WouldCommandChangeState(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
 	out.IsPresenterRequestUnsent = agenda.HasDelayed(c.MeetingContext, func(r meeting.RequestPresenter) bool { return r.Item == cur })
 	out.CanTakePresenterRole = c.WouldCommandChangeState(meeting.GivePresenter{Item: cur, To: c.Me})

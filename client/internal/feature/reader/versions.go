@@ -12,19 +12,24 @@ type VersionRow struct {
 	Hash       string
 	PageCount  int
 	UploadedAt time.Time
+	// IsReturnedByUser is true for a draft of an official document that the user has sent back.
+	IsReturnedByUser bool
 }
 
 // Versions returns a document's title and versions, oldest first, or nothing if the user may not read it. Access to a
-// document covers all its versions.
+// document covers all its versions. doc may be the hash of an official file; see meeting.State.DocumentOfLayer.
 func (svc *Service) Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, out []VersionRow) {
-	d, ok := svc.device.SessionView().Meetings[meetingID].Contents[item].Document(doc)
-	if !ok {
+	view := svc.device.SessionView()
+	d := view.Meetings[meetingID].DocumentOfLayer(view.Me.ID, meeting.LayerID{Item: item, Document: doc})
+	if d.IsFile() && len(d.Versions) == 1 {
 		return "", nil
 	}
 
 	for _, v := range d.Versions {
 		if v.Pages > 0 {
-			out = append(out, VersionRow{Number: v.Number, Hash: v.Hash, PageCount: v.Pages, UploadedAt: v.At})
+			row := VersionRow{Number: v.Number, Hash: v.Hash, PageCount: v.Pages, UploadedAt: v.At}
+			row.IsReturnedByUser = d.IsFile() && v.By == view.Me.ID
+			out = append(out, row)
 		}
 	}
 

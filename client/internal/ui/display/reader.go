@@ -25,6 +25,8 @@ type ReaderOptions struct {
 	Cursor    Cursor
 	// Marks, unless it is empty, is shown in place of the user's notes, and makes the reader read-only.
 	Marks ink.Layer
+	// MarksChanges marks what has changed since the earlier draft of File, if it has one.
+	MarksChanges bool
 	// Menu returns the screen's own entries for the reader's menu. It may be nil.
 	Menu func() []widget.MenuItem
 	// Highlights returns the screen's own marks for a 1-based page. It may be nil.

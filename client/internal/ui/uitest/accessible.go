@@ -19,7 +19,7 @@ var pointerOnlyTypes = []string{
 	"*form.Suggestion",
 	"*reflowview.CropView",
 	"*voteview.inputBlockingBackdrop",
-	"*input.popup",
+	"*widget.Popover",
 	"*widget.Dialog",
 }
 

@@ -197,7 +197,7 @@ func (l *layoutChecker) isExemptFromChecks(o fyne.Widget) bool {
 	if _, ok := o.(*widget.Dialog); ok {
 		return true
 	}
-	return fmt.Sprintf("%T", o) == "*input.popup" ||
+	return fmt.Sprintf("%T", o) == "*widget.Popover" ||
 		strings.HasPrefix(fmt.Sprintf("%T", o), "*internal") ||
 		strings.HasPrefix(fmt.Sprintf("%T", o), "*widget.scroll")
 }

@@ -85,9 +85,11 @@ func (s Summary) Write(ctx context.Context, to io.Writer, files Files) error {
 
 		w.AddVerticalSpace(4)
 		w.heading(strings.TrimPrefix(item.Number+". "+cmp.Or(item.Title, "Văn bản của phiên họp"), ". "), 13)
-		if item.SpeakingNote != "" {
+		if len(item.Points) > 0 {
 			w.heading("Ý kiến dự định phát biểu", smallSize)
-			w.noteText(item.SpeakingNote, 0, nil)
+		}
+		for i, p := range item.Points {
+			w.noteText(fmt.Sprintf("%d. %s", i+1, w.describePoint(ctx, item.ID, p)), 0, nil)
 		}
 
 		for _, d := range item.Documents {
@@ -102,6 +104,21 @@ func (s Summary) Write(ctx context.Context, to io.Writer, files Files) error {
 	}
 
 	return w.Write(to)
+}
+
+// describePoint returns the words of a point and the typed notes of its mark. It refers to the mark, which is printed with its document.
+func (w *writer) describePoint(ctx context.Context, item meeting.ItemID, p notesummary.Point) string {
+	if p.Page.Hash == "" {
+		return p.Text
+	}
+
+	words := p.Text
+	for _, s := range p.Page.Strokes {
+		if s.Text != "" && w.files.Access(ctx, item, p.Page.Hash) != Nothing {
+			words += " " + s.Text
+		}
+	}
+	return strings.TrimSpace(fmt.Sprintf("%s (Xem ghi chú ở trang %d.)", words, p.Page.Page))
 }
 
 type writer struct {
@@ -234,6 +251,9 @@ func (w *writer) entryText(p notesummary.Page, e notesummary.Entry) {
 	w.noteText(e.Note, labelWidth, nil)
 	if e.IsOnBlankPage {
 		w.remark("Trên trang trắng thêm vào.", labelWidth)
+	}
+	for _, warning := range e.Warnings {
+		w.remark(notesummary.WarningText(warning, nil), labelWidth)
 	}
 	if p.IsOnOldVersion {
 		w.remark(fmt.Sprintf("Ghi trên bản %d, chưa chuyển được sang bản mới.", p.Version), labelWidth)

@@ -43,7 +43,8 @@ func TestLongSummaryLabelsEntriesAndCountsWhatItOmits(t *testing.T) {
 		})
 	}
 
-	item := notesummary.Item{Title: d.Title, SpeakingNote: strings.Repeat("speech 😀 漢\n\n", 200), Documents: []notesummary.Document{d}}
+	points := []notesummary.Point{{Point: meeting.Point{Text: strings.Repeat("speech 😀 漢\n\n", 200)}}}
+	item := notesummary.Item{Title: d.Title, Points: points, Documents: []notesummary.Document{d}}
 	var pdf bytes.Buffer
 	if err := (Summary{Title: d.Title, Items: []notesummary.Item{item}}).Write(t.Context(), &pdf, scannedFiles{}); err != nil {
 		t.Fatal(err)

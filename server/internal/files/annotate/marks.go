@@ -12,15 +12,17 @@ import (
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/notesummary"
 	"phonghop/shared/notetext"
 	"phonghop/shared/protocol"
 )
 
 // IDs of the notes that the server adds to an exported copy.
 const (
-	CopyLabelID    = "copy"
-	LeftBehindID   = "left-behind"
-	SpeakingNoteID = "speaking-note"
+	CopyLabelID     = "copy"
+	LeftBehindID    = "left-behind"
+	SpeakingNoteID  = "speaking-note"
+	WarningIDPrefix = notesummary.WarningIDPrefix
 )
 
 // sheetDictKey marks a blank page that Write has inserted.
@@ -157,10 +159,10 @@ func (a *annotation) identity(page int) string {
 }
 
 func (im *importer) importAnnotation(a *annotation, at place) {
-	switch im.text(a.dict["NM"]) {
-	case CopyLabelID, LeftBehindID, marginCoverID:
+	switch id := im.text(a.dict["NM"]); {
+	case id == CopyLabelID, id == LeftBehindID, id == marginCoverID, strings.HasPrefix(id, WarningIDPrefix):
 		return
-	case SpeakingNoteID:
+	case id == SpeakingNoteID:
 		im.out.SpeakingNote = a.text
 		return
 	}
@@ -319,8 +321,6 @@ func colourDistance(a, b ink.RGB) float64 {
 	return math.Hypot(d.x, d.y)
 }
 
-const noteGap = 6 // points
-
 func (p place) bounds() ink.Box {
 	return ink.Paper{Width: p.original.width, Height: p.original.height, HasMargin: true}.Sheet(p.sheet)
 }
@@ -348,7 +348,7 @@ func (im *importer) addNotes(a *annotation, at place, highlightID string) {
 			im.out.Skipped++
 			continue
 		}
-		y = placed.Bounds().MaxY + noteGap
+		y = placed.Bounds().MaxY + ink.NoteGap
 		im.add(placed, at)
 	}
 }
@@ -356,11 +356,11 @@ func (im *importer) addNotes(a *annotation, at place, highlightID string) {
 // fitInMargin puts a note in the free part of the margin that is nearest to y. If the margin is full, it uses that of the
 // next blank page.
 func (im *importer) fitInMargin(note ink.Stroke, at place, y float64) (ink.Stroke, error) {
-	x := at.original.width + noteGap
-	width := at.bounds().MaxX - noteGap - x
+	x := at.original.width + ink.NoteGap
+	width := at.bounds().MaxX - ink.NoteGap - x
 	measured, err := notetext.Fit(note, x, y, width, at.bounds())
 	for b := measured.Bounds(); err == nil && at.sheet <= ink.MaxBlankPages; at.sheet++ {
-		if top, ok := nearestFreeTop(im.margins[at], at.bounds(), y, b.MaxY-b.MinY); ok {
+		if top, ok := ink.NearestFreeTop(im.margins[at], at.bounds(), y, b.MaxY-b.MinY); ok {
 			note, err = notetext.Fit(note, x, top, width, at.bounds())
 			im.margins[at] = append(im.margins[at], note.Bounds())
 			return note, err
@@ -368,23 +368,6 @@ func (im *importer) fitInMargin(note ink.Stroke, at place, y float64) (ink.Strok
 	}
 
 	return note, notetext.ErrTooLong
-}
-
-// nearestFreeTop returns the top, nearest to y, of a band of the sheet that has the height and meets no used box. It sorts used.
-func nearestFreeTop(used []ink.Box, sheet ink.Box, y, height float64) (top float64, ok bool) {
-	slices.SortFunc(used, func(a, b ink.Box) int { return cmp.Compare(a.MinY, b.MinY) })
-	first := sheet.MinY
-	for _, b := range append(slices.Clip(used), ink.Box{MinY: sheet.MaxY + noteGap}) {
-		last := min(b.MinY-noteGap, sheet.MaxY) - height
-		// A place below is preferred, so that a reply follows its comment.
-		if t := min(max(y, first), last); first <= last && (!ok || t-y < 2*(y-top)) {
-			top = t
-			ok = true
-		}
-		first = max(first, b.MaxY+noteGap)
-	}
-
-	return top, ok
 }
 
 // splitNoteText splits a text into parts within the limits of a note, at a space if it has one.

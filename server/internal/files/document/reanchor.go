@@ -4,16 +4,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
-	"phonghop/shared/domain/ink"
+	"phonghop/server/internal/files/versiondiff"
 	"phonghop/shared/domain/ink/reanchor"
-	"phonghop/shared/text"
+	"phonghop/shared/protocol"
 )
 
-// maxCachedPageMaps limits how many position maps between two document versions are kept in memory. A map for 400 pages
-// takes about 50 kB.
-const maxCachedPageMaps = 100
+// maxCachedPageMaps limits how many position maps between two document versions are kept in memory. A map takes about
+// 5 kB for each page that has changed.
+const maxCachedPageMaps = 40
 
 // ReanchorMap maps positions in the document with oldHash to positions in the document with newHash. It extracts
 // missing text first. The map is provisional while scanned pages of either document are being recognised. It returns a
@@ -25,103 +24,47 @@ func (s *Service) ReanchorMap(ctx context.Context, oldHash, newHash string) (rea
 	})
 }
 
-func (s *Service) computeReanchorMap(ctx context.Context, oldHash, newHash string) (reanchor.Map, error) {
-	from, err := s.loadPageLayouts(ctx, oldHash)
+func (s *Service) computeReanchorMap(ctx context.Context, oldHash, newHash string) (_ reanchor.Map, err error) {
+	defer recoverFromComparison(oldHash, newHash, &err)
+
+	older, isOldProvisional, err := s.loadLayout(ctx, oldHash)
+	if err != nil || oldHash == newHash {
+		return versiondiff.SamePositions(older.Pages), err
+	}
+
+	newer, isNewProvisional, err := s.loadLayout(ctx, newHash)
 	if err != nil {
 		return reanchor.Map{}, err
 	}
 
-	m := reanchor.IdentityMap(from.pages)
-	if oldHash != newHash {
-		to, err := s.loadPageLayouts(ctx, newHash)
-		if err != nil {
-			return reanchor.Map{}, err
-		}
-		m = reanchor.MapBetweenVersions(from.pages, to.pages)
-		m.Provisional = from.hasPendingScans || to.hasPendingScans
-	}
-
+	m := versiondiff.MapPositions(older, newer)
+	m.Provisional = isOldProvisional || isNewProvisional
 	return m, nil
 }
 
-// pageLayouts holds the pages of a document with their text lines.
-type pageLayouts struct {
-	pages           []reanchor.Page
-	hasPendingScans bool // some pages are going to be recognised
-}
-
-func (s *Service) loadPageLayouts(ctx context.Context, hash string) (out pageLayouts, err error) {
-	record, err := s.loadRecord(ctx, hash)
-	if err != nil {
-		return out, err
-	}
-
-	wasRecognizing := s.IsRecognizing(hash)
-	for i, size := range record.Info.PageSizes {
-		pageText, err := s.getOrExtractText(ctx, hash, i+1, true)
-		if err != nil {
-			return out, err
-		}
-
-		if pageText.Scan == ScanPending {
-			out.hasPendingScans = out.hasPendingScans || wasRecognizing || s.IsRecognizing(hash)
-		}
-
-		page := reanchor.Page{
-			Width:  float64(size.W),
-			Height: float64(size.H),
-			Lines:  linesForPageMatching(pageText),
-			IsScan: pageText.Scan != NotScanned,
-		}
-		if len(page.Lines) == 0 || page.IsScan {
-			if page.ImageHash, err = s.pageFingerprint(ctx, hash, i+1); err != nil {
-				return out, err
-			}
-		}
-
-		out.pages = append(out.pages, page)
-	}
-
-	return out, nil
-}
-
-// minPageTextBytes is the minimum amount of text for matching a page to another document version by its words. A page
-// with less text may be a drawing whose only text is a caption.
+// minPageTextBytes is the least text by which a page is identified. A page with less may be a drawing with a caption.
 const minPageTextBytes = 100
 
-// linesForPageMatching returns the text lines that are used to match a page to another document version. It returns
-// nil if the page's text is too short or illegible, or only that of a stamp.
-func linesForPageMatching(t Text) []reanchor.Line {
-	content := t.String()
-	if len(content) < minPageTextBytes || !text.IsLegible(content) {
-		return nil
-	}
-	if t.Scan == ScanPending && !isMostlyLegacyEncoded(t.Lines) { // the text is at most that of a stamp
-		return nil
+func (s *Service) loadLayout(ctx context.Context, hash string) (out versiondiff.Layout, isProvisional bool, err error) {
+	if out.Pages, isProvisional, err = s.loadPageTexts(ctx, hash); err != nil {
+		return out, false, err
 	}
 
-	out := make([]reanchor.Line, 0, len(t.Lines))
-	for _, l := range t.Lines {
-		words := make([]string, len(l.Words))
-		for i, w := range l.Words {
-			words[i] = w.Text
+	out.ImageHashes = make([]string, len(out.Pages))
+	for i, page := range out.Pages {
+		size := 0
+		for _, line := range page.Lines {
+			size += len(line.Words.Text())
 		}
 
-		b := l.Box()
-		if t.Scan == ScanRecognized && len(l.Words) > 0 && b.W > b.H { // the box of a skewed line overlaps its neighbours
-			b.Y += (b.H - l.Words[0].Box.H) / 2
-			b.H = l.Words[0].Box.H
+		if page.IsRecognized || page.IsIncomplete || size < minPageTextBytes || !(protocol.PageText{Lines: page.Lines}).HasLegibleText() {
+			if out.ImageHashes[i], err = s.pageFingerprint(ctx, hash, i+1); err != nil {
+				return out, false, err
+			}
 		}
-
-		out = append(out, reanchor.Line{Text: strings.Join(words, " "), Box: ink.Box{
-			MinX: float64(b.X),
-			MinY: float64(b.Y),
-			MaxX: float64(b.X + b.W),
-			MaxY: float64(b.Y + b.H),
-		}})
 	}
 
-	return out
+	return out, isProvisional, nil
 }
 
 // pageFingerprint returns a hash of the page's rendered image. A page that cannot be rendered gets a unique value, so

@@ -114,11 +114,7 @@ func (s *Service) compareOnce(
 }
 
 func (s *Service) compare(ctx context.Context, oldHash, newHash string, form versiondiff.Form) (_ protocol.Changes, err error) {
-	defer func() {
-		if v := recover(); v != nil { // the layout comes from an upload, and must not stop a meeting
-			err = fmt.Errorf("compare %s with %s: %v\n%s", oldHash, newHash, v, debug.Stack())
-		}
-	}()
+	defer recoverFromComparison(oldHash, newHash, &err)
 
 	older, isOldProvisional, err := s.loadForComparison(ctx, oldHash)
 	if err != nil {
@@ -142,6 +138,13 @@ func (s *Service) compare(ctx context.Context, oldHash, newHash string, form ver
 	out.WordsOnly = out.WordsOnly && oldHash != newHash
 	out.Provisional = isOldProvisional || isNewProvisional
 	return out, err
+}
+
+// recoverFromComparison turns a panic into an error. The layout comes from an upload, and must not stop a meeting.
+func recoverFromComparison(oldHash, newHash string, err *error) {
+	if v := recover(); v != nil {
+		*err = fmt.Errorf("compare %s with %s: %v\n%s", oldHash, newHash, v, debug.Stack())
+	}
 }
 
 // loadForComparison renders in the background, and at the widths that readers ask for.

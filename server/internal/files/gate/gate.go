@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime"
+	"slices"
 	"time"
 
 	"phonghop/server/internal/auth/audit"
@@ -154,7 +155,11 @@ func (g *Gate) find(ctx context.Context, person roster.PersonID, ref protocol.Fi
 		found.Name, ok, err = g.registry.Tasks().MayReadFile(ctx, string(person), ref.Task, ref.Hash)
 		return found, ok && ref.Meeting == "" && ref.Item == "", err
 	}
-	return g.registry.FileAccess().FindFile(ctx, string(person), ref.Meeting, string(ref.Item), ref.Hash)
+
+	found, ok, err = g.registry.FileAccess().FindFile(ctx, string(person), ref.Meeting, string(ref.Item), ref.Hash)
+	// An earlier draft has much of the content of the later ones, but not their rules or their erasure.
+	isProtected := func(hash string) bool { return !g.records.MayExport(hash) }
+	return found, ok && !slices.ContainsFunc(found.LaterDrafts, isProtected), err
 }
 
 // decide returns the rules under which a file may be sent in a form to someone who may read it.

@@ -2,6 +2,7 @@ package pdf
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -61,7 +62,30 @@ func writeAnnotations(file, outFile string, strokes []annotate.Stroke) (err erro
 		return err
 	}
 	defer func() { _ = in.Close() }() // read-only
-	return writeFile(outFile, func(w io.Writer) error { return annotate.Write(in, w, strokes) })
+	return writeFile(outFile, func(w io.Writer) error { return annotate.Write(withAppearances(in), w, strokes) })
+}
+
+// withAppearances returns a file in which the annotations of other programs have an appearance, without which printers drop them. If they
+// cannot be read, it returns the file as it is.
+func withAppearances(in *os.File) io.ReadSeeker {
+	stat, err := in.Stat()
+	if err != nil || stat.Size() > maxMarkupFileBytes {
+		return in
+	}
+	data, err := io.ReadAll(in)
+	if err != nil {
+		return io.NewSectionReader(in, 0, stat.Size())
+	}
+
+	var completed bytes.Buffer
+	if annotate.MayHaveMarkup(data) {
+		if file, err := annotate.Open(bytes.NewReader(data)); err == nil {
+			if written, err := file.AddAppearances(&completed); written && err == nil {
+				data = completed.Bytes()
+			}
+		}
+	}
+	return bytes.NewReader(data)
 }
 
 func writeFile(path string, fill func(io.Writer) error) (err error) {

@@ -83,6 +83,7 @@ type response struct {
 
 	Fragment *pdfjoin.Fragment      `json:"fragment,omitempty"`
 	Marks    protocol.ImportedNotes `json:"marks,omitzero"`
+	Distance int                    `json:",omitempty"` // see Pool.ReadMarks
 
 	Signatures []document.Signature `json:"signatures,omitempty"`
 	Added      []signature.Added    `json:"added,omitempty"`

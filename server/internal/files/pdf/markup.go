@@ -208,19 +208,22 @@ func (o *openFile) surveyMarkup(number int) (hasMarkup, lacksAppearance bool, er
 	return hasMarkup, lacksAppearance, nil
 }
 
-// ReadMarks converts the annotations of an annotated copy of file to strokes; see annotate.File.MarksOn. It returns a
-// *document.Refusal if the copy cannot be read, with protocol.CodeNotACopy if it has other pages or other content.
-func (p *Pool) ReadMarks(ctx context.Context, file, annotated string) (protocol.ImportedNotes, error) {
-	annotated, err := filepath.Abs(annotated)
-	if err != nil {
-		return protocol.ImportedNotes{}, err
+// ReadMarks converts the annotations of an annotated copy of file to strokes; see annotate.File.MarksOn. distance is the number of pixels
+// in which the marked pages of the two differ, without their annotations. It returns a *document.Refusal if the copy cannot be read,
+// with protocol.CodeNotACopy if it has other pages, or lacks words or ink of the file.
+func (p *Pool) ReadMarks(ctx context.Context, file, annotated string) (marks protocol.ImportedNotes, distance int, err error) {
+	if annotated, err = filepath.Abs(annotated); err != nil {
+		return marks, 0, err
 	}
 	res, _, err := p.call(ctx, request{Op: opMarks, File: file, AnnotatedFile: annotated})
-	return res.Marks, err
+	return res.Marks, res.Distance, err
 }
 
+// maxComparedPages limits the marked pages that readMarks compares.
+const maxComparedPages = 60
+
 // readMarks handles opMarks.
-func (e *engine) readMarks(req request) (marks protocol.ImportedNotes, err error) {
+func (e *engine) readMarks(req request) (marks protocol.ImportedNotes, distance int, err error) {
 	defer e.close() // the copy is deleted
 
 	var files [2]*annotate.File
@@ -230,33 +233,64 @@ func (e *engine) readMarks(req request) (marks protocol.ImportedNotes, err error
 			files[i], err = o.parseAnnotations()
 			return err
 		}); err != nil {
-			return marks, err
+			return marks, 0, err
 		}
 	}
 
 	marks, pages, err := files[1].MarksOn(files[0])
 	if errors.Is(err, annotate.ErrOtherDocument) {
-		return marks, document.Refuse(protocol.CodeNotACopy, "its pages differ")
+		return marks, 0, document.Refuse(protocol.CodeNotACopy, "its pages differ")
 	} else if err != nil {
-		return marks, document.Refuse(document.CodeBroken, "%v", document.FirstLine(err))
+		return marks, 0, document.Refuse(document.CodeBroken, "%v", document.FirstLine(err))
 	}
 
-	sample := []int{1}
-	if n := len(marks.Strokes); n > 0 {
-		sample = slices.Compact([]int{1, marks.Strokes[0].Page, marks.Strokes[n-1].Page})
+	marked := []int{1}
+	for _, s := range marks.Strokes {
+		marked = append(marked, s.Page)
 	}
 
-	for _, page := range sample {
-		if err := e.comparePages(req, page, pages[page-1]); err != nil {
-			return protocol.ImportedNotes{}, err
+	marked = slices.Compact(marked)
+	for _, page := range marked[:min(len(marked), maxComparedPages)] {
+		pixels, err := e.comparePages(req, page, pages[page-1])
+		if err == nil && pixels > 0 {
+			err = e.compareWords(req, page, pages[page-1].Number)
 		}
+		if err != nil {
+			return protocol.ImportedNotes{}, 0, err
+		}
+		distance += pixels
 	}
 
-	return marks, nil
+	return marks, distance, nil
 }
 
-// comparePages refuses a page of the copy that does not look like the original's. It compares images, because a scan has no words.
-func (e *engine) comparePages(req request, number int, ofCopy annotate.CopyPage) error {
+// compareWords refuses a page of the copy that lacks a word of the original's. It may have more, from its annotations, or none at all.
+func (e *engine) compareWords(req request, number, numberInCopy int) error {
+	original, err := e.extractText(req.File, number)
+	if err != nil {
+		return err
+	}
+	copied, err := e.extractText(req.AnnotatedFile, numberInCopy)
+	if err != nil || len(copied.Lines) == 0 {
+		return err
+	}
+
+	counts := map[string]int{}
+	for _, word := range copied.WordTexts() {
+		counts[word]++
+	}
+	for _, word := range original.WordTexts() {
+		counts[word]--
+		if counts[word] < 0 {
+			return document.Refuse(protocol.CodeNotACopy, "page %d has other words", number)
+		}
+	}
+	return nil
+}
+
+// comparePages returns the number of pixels in which a page of the copy differs from the original's. It refuses one that does not look
+// like it.
+func (e *engine) comparePages(req request, number int, ofCopy annotate.CopyPage) (pixels int, err error) {
 	const longSidePixels = 1200
 	var images [2]*image.Gray
 
@@ -275,27 +309,33 @@ func (e *engine) comparePages(req request, number int, ofCopy annotate.CopyPage)
 				return err
 			}
 
-			pixels := func(points float32) int { return max(1, int(math.Round(float64(points)*scale))) }
+			toPixels := func(points float32) int { return max(1, int(math.Round(float64(points)*scale))) }
 			if i == 0 { // the copy may be wider, by our margin
 				scale = longSidePixels / float64(max(size.W, size.H))
-				region.rect = document.Rect{W: pixels(size.W), H: pixels(size.H)}
+				region.rect = document.Rect{W: toPixels(size.W), H: toPixels(size.H)}
 			}
 
-			region.pageW = pixels(size.W)
-			region.pageH = pixels(size.H)
+			region.pageW = toPixels(size.W)
+			region.pageH = toPixels(size.H)
 			images[i], err = o.renderGray(region)
 			return err
 		})
 		if err != nil {
-			return err
+			return 0, err
 		}
 	}
 
 	if !legibility.KeepsInk(images[0], images[1]) {
-		return document.Refuse(protocol.CodeNotACopy, "page %d has other content", number)
+		return 0, document.Refuse(protocol.CodeNotACopy, "page %d has other content", number)
 	}
 
-	return nil
+	const minDifference = 96 // of 255; a smaller one may come from another compression
+	for i, a := range images[0].Pix {
+		if b := images[1].Pix[i]; max(a, b)-min(a, b) >= minDifference {
+			pixels++
+		}
+	}
+	return pixels, nil
 }
 
 // cropUnrotated removes a page's rotation and crops it to a box, in memory. It returns the box, which defaults to the visible one.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"os"
 	"slices"
@@ -132,7 +133,7 @@ func TestMarksWithoutAnAppearanceAreDrawn(t *testing.T) {
 
 func importMarks(t *testing.T, p *Pool, original, annotated string) protocol.ImportedNotes {
 	t.Helper()
-	marks, err := p.ReadMarks(testContext(t), original, annotated)
+	marks, _, err := p.ReadMarks(testContext(t), original, annotated)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -200,7 +201,7 @@ func TestMarksOfOtherProgramsBecomeStrokes(t *testing.T) { // [H22d]
 		"other words":  onePageFile(t, "/MediaBox[0 0 400 400]", "BT /F 14 Tf 30 350 Td (Bao cao tinh hinh sau thang dau nam) Tj ET"),
 		"another size": onePageFile(t, "/MediaBox[0 0 595 842]", ""), "more pages": textPDF(t, 2),
 	} {
-		if _, err := p.ReadMarks(testContext(t), other, annotated); !errors.Is(err, &document.Refusal{Code: protocol.CodeNotACopy}) {
+		if _, _, err := p.ReadMarks(testContext(t), other, annotated); !errors.Is(err, &document.Refusal{Code: protocol.CodeNotACopy}) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -281,7 +282,7 @@ func TestAnotherPageWithoutWordsIsNotACopy(t *testing.T) { // [H22d]
 	page := func(content string) string {
 		return onePageFile(t, "/MediaBox[0 0 400 400]", "0 0 400 90 re f "+content)
 	}
-	_, err := newPool(t, nil).ReadMarks(testContext(t), page("30 300 200 9 re f"), page("30 200 200 9 re f"))
+	_, _, err := newPool(t, nil).ReadMarks(testContext(t), page("30 300 200 9 re f"), page("30 200 200 9 re f"))
 	if !errors.Is(err, &document.Refusal{Code: protocol.CodeNotACopy}) {
 		t.Errorf("got %v", err)
 	}
@@ -327,5 +328,42 @@ func TestTypedNoteTurnsWithItsPage(t *testing.T) { // [H22e]
 	got := pageTextOf(t, newPool(t, nil), file)
 	if !strings.Contains(got.String(), "Nghiem thu truoc thang muoi") || len(got.Comments) != 1 { // the sticky note quotes the page
 		t.Errorf("got %q and %+v", got.String(), got.Comments)
+	}
+}
+
+func TestCopyWithAnotherFigureIsNotACopy(t *testing.T) { // [H22d]
+	version := func(fee string) string {
+		return onePageFile(t, "/MediaBox[0 0 400 400]", "BT /F 14 Tf 30 350 Td (Doi voi thu tuc xay dung, muc phi la "+fee+" dong) Tj ET")
+	}
+
+	p := newPool(t, nil)
+	if _, distance, err := p.ReadMarks(testContext(t), version("20.000"), version("20.000")); distance != 0 || err != nil {
+		t.Errorf("its own version: distance %d, %v", distance, err)
+	}
+
+	_, _, err := p.ReadMarks(testContext(t), version("90.000"), version("20.000"))
+	if !errors.Is(err, &document.Refusal{Code: protocol.CodeNotACopy}) {
+		t.Errorf("another version: %v", err)
+	}
+}
+
+func TestExportGivesOtherProgramsMarksAnAppearance(t *testing.T) { // [W8]
+	lacksAppearance := func(path string) bool {
+		data, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		file, err := annotate.Open(bytes.NewReader(data))
+		if err != nil {
+			t.Fatal(err)
+		}
+		written, err := file.AddAppearances(io.Discard)
+		return written || err != nil
+	}
+
+	original := markedPage(t, "", "/Line/Rect[0 0 400 400]/C[1 0 0]/L[100 50 200 50]")
+	exported := exportStrokes(t, newPool(t, nil), original, []annotate.Stroke{textNote(t)})
+	if !lacksAppearance(original) || lacksAppearance(exported) {
+		t.Errorf("missing in the original: %t, in the export: %t", lacksAppearance(original), lacksAppearance(exported))
 	}
 }

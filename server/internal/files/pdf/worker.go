@@ -81,7 +81,7 @@ func (e *engine) handle(req request, jobs []document.Job) (response, []byte) {
 	case opFragment:
 		res.Fragment, err = e.writeFragment(req)
 	case opMarks:
-		res.Marks, err = e.readMarks(req)
+		res.Marks, res.Distance, err = e.readMarks(req)
 	case opRotate:
 		err = e.rotate(req)
 	case opFromImage:

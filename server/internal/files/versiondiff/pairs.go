@@ -48,20 +48,24 @@ type aligner struct {
 	a, b         []rune // the IDs of their words
 	hunks        []hunk
 	groups       int
+	doubts       []hunk // the doubtful pairs whose words differ
 }
 
-// diffWords returns the differences between two texts, in order.
-func diffWords(older, newer []word) []hunk {
+// diffWords returns the differences between two texts, in order, and the pairs of units that may not belong together.
+func diffWords(older, newer []word) (hunks, doubts []hunk) {
 	al := &aligner{older: older, newer: newer}
 	al.a, al.b = encode(older, newer)
 	al.compare(hunk{a1: len(older), b1: len(newer)}, 0)
-	return al.withoutFalseBoundaries()
+	return al.withoutFalseBoundaries(), al.doubts
 }
 
 // compare adds the differences within a region, by pairing its units of the given level.
 func (al *aligner) compare(region hunk, level int) {
 	if slices.Equal(al.a[region.a0:region.a1], al.b[region.b0:region.b1]) {
 		return
+	}
+	if region.isDoubtful {
+		al.doubts = append(al.doubts, region)
 	}
 	if level == len(levels) || region.a0 == region.a1 || region.b0 == region.b1 {
 		al.hunks = append(al.hunks, al.compareWords(region)...)

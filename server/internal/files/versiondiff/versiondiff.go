@@ -53,7 +53,7 @@ func Compare(oldVersion, newVersion Document, form Form) (protocol.Changes, erro
 		newVersion.Render = nil
 	}
 
-	hunks := diffWords(older, newer)
+	hunks, _ := diffWords(older, newer)
 	slideToParagraphs(hunks, older, newer)
 	m := newMatching(hunks, len(older), len(newer))
 	m.markMovedCells(hunks, older, newer)

@@ -152,7 +152,7 @@ func TestHunksTurnTheOldTextIntoTheNew(t *testing.T) {
 		b := pagesOf(strings.Join(pieces.Draw(t, "new"), ""))
 		CompareWords(a, b) // must not panic
 		older, newer := wordsOf(a), wordsOf(b)
-		hunks := diffWords(older, newer)
+		hunks, _ := diffWords(older, newer)
 		slideToParagraphs(hunks, older, newer)
 
 		for _, h := range slices.Backward(joinNearby(hunks, newer)) {

@@ -77,6 +77,7 @@ var phrasesByKind = map[obligation.Kind]phrases{
 	obligation.TaskHelp:        {"Giao phối hợp", "phối hợp", "phối hợp thực hiện và theo dõi"},
 	obligation.TaskReview:      {"Có kết quả nhiệm vụ", "xác nhận kết quả", "xem và xác nhận kết quả"},
 	obligation.TaskDecision:    {"Có đề nghị về nhiệm vụ", "trả lời đề nghị", "xem và trả lời"},
+	obligation.TaskReading:     {"Chuyển để biết", "để biết", "xem"},
 	obligation.TaskRemoval:     {"Nhiệm vụ", "nhiệm vụ", "xem các việc còn lại"},
 	obligation.TaskNews:        {"Nhiệm vụ", "nhiệm vụ", "xem chi tiết"},
 }
@@ -209,7 +210,7 @@ func (l *line) nameTask(names wording.Names, t task.Task) {
 	if source.Title != "" && !isWithheld {
 		l.details = append(l.details, "Theo "+strings.TrimRight(source.Title, ".")+".")
 	}
-	if l.IsEscalation || (l.Kind != obligation.TaskResult && !l.Kind.IsNews()) {
+	if l.IsEscalation || (l.Kind != obligation.TaskResult && l.Kind != obligation.TaskReading && !l.Kind.IsNews()) {
 		l.assignee = t.Assignee.Name
 		l.details = append(l.details, "Chủ trì: "+l.assignee+".")
 	}
@@ -263,7 +264,7 @@ type writer struct {
 // sender returns the name of the person who sends a line or else waits for it, with their phone number if withPhone. It may be "".
 func (w writer) sender(l line, withPhone bool) string {
 	who := cmp.Or(slices.Concat([]roster.PersonID{w.From}, l.obligation.OwedTo, l.obligation.Secretaries)...)
-	if l.Kind == obligation.TaskHelp {
+	if l.Kind == obligation.TaskHelp || l.Kind == obligation.TaskReading {
 		who = cmp.Or(who, l.obligation.Occasion.For)
 	}
 

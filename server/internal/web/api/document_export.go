@@ -25,7 +25,7 @@ import (
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/domain/notes"
+	"phonghop/shared/notesummary"
 	"phonghop/shared/notetext"
 	"phonghop/shared/protocol"
 )
@@ -36,7 +36,7 @@ type Annotator interface {
 	signing.Worker
 	export.Worker
 	// ReadMarks converts the annotations of an annotated copy of file to strokes.
-	ReadMarks(ctx context.Context, file, annotated string) (protocol.ImportedNotes, error)
+	ReadMarks(ctx context.Context, file, annotated string) (marks protocol.ImportedNotes, distance int, err error)
 	// Rotate rotates pages (1-based; empty means all) clockwise.
 	Rotate(ctx context.Context, file, out string, pages []int, degrees int) error
 }
@@ -164,60 +164,17 @@ func (h *DocumentHandler) strokesForExport(
 	caller httpx.Caller,
 	file protocol.FileRef,
 	layer string,
-) ([]annotate.Stroke, error) {
-	annotations, ok, err := h.Registry.Meetings().SharedAnnotations(ctx, caller.ID(), file.Meeting, string(file.Item), file.Hash)
-	if err != nil {
-		return nil, err
-	}
-	if !ok && layer != "private" {
-		return nil, httpx.ErrNotFound
-	}
-
-	var privateNotes notes.State
-	shared := false
+) (out []annotate.Stroke, err error) {
 	switch layer {
 	case "shared":
-		shared = true
+		out, err = h.sharedStrokesOn(ctx, caller, file)
 	case "private":
-		if privateNotes, err = h.Notes.Notes(ctx, caller.ID(), file.Meeting); err != nil {
-			return nil, err
-		}
+		out, err = h.privateStrokesOn(ctx, caller, file)
 	default:
-		return nil, httpx.NewBadRequestError("layer")
+		err = httpx.NewBadRequestError("layer")
 	}
-
-	out := speakingNoteIcon(privateNotes.SpeakingNote(file.Item), caller.Person.Name, h.Now())
-	fileLayer := meeting.LayerID{Item: file.Item, Document: meeting.DocumentID(file.Hash)} // see SPEC [W7]
-	for _, stroke := range privateNotes.Layer(fileLayer).StrokesOnPage(0) {
-		out = append(out, annotate.Stroke{Stroke: stroke, AuthorName: caller.Person.Name})
-	}
-
-	for _, documentID := range annotations.Documents {
-		strokes := annotations.StrokesByDocument[documentID]
-		if !shared {
-			strokes = privateNotes.Layer(meeting.LayerID{Item: file.Item, Document: documentID}).StrokesOnPage(0)
-		}
-
-		placed, err := h.mapStrokesToVersion(
-			ctx,
-			caller,
-			file,
-			strokes,
-			annotations.HashesByVersion[documentID],
-			annotations.VersionByDocument[documentID],
-		)
-		if err != nil {
-			return nil, err
-		}
-
-		for _, stroke := range placed {
-			stroke.AuthorName = caller.Person.Name
-			if shared {
-				stroke.AuthorName = annotations.ParticipantNames[stroke.Author]
-				stroke.StaysOnPage = true
-			}
-			out = append(out, stroke)
-		}
+	if err != nil {
+		return nil, err
 	}
 
 	if len(out) == 0 {
@@ -233,7 +190,64 @@ func (h *DocumentHandler) strokesForExport(
 	)), nil
 }
 
-// speakingNoteIcon returns the icon on the first page that holds a speaking note, or nothing if text is empty.
+func (h *DocumentHandler) sharedStrokesOn(
+	ctx context.Context,
+	caller httpx.Caller,
+	file protocol.FileRef,
+) (out []annotate.Stroke, _ error) {
+	shared, ok, err := h.Registry.Meetings().SharedAnnotations(ctx, caller.ID(), file.Meeting, string(file.Item), file.Hash)
+	if err != nil || !ok {
+		return nil, cmp.Or(err, error(httpx.ErrNotFound))
+	}
+
+	for _, d := range shared.Documents {
+		placed, err := h.mapStrokesToVersion(ctx, caller, file, d, shared.StrokesByDocument[d.ID])
+		if err != nil {
+			return nil, err
+		}
+
+		for _, stroke := range placed {
+			stroke.AuthorName = shared.ParticipantNames[stroke.Author]
+			stroke.StaysOnPage = !strings.HasPrefix(stroke.ID, annotate.WarningIDPrefix)
+			out = append(out, stroke)
+		}
+	}
+	return out, nil
+}
+
+func (h *DocumentHandler) privateStrokesOn(ctx context.Context, caller httpx.Caller, file protocol.FileRef) ([]annotate.Stroke, error) {
+	own, err := h.Notes.Notes(ctx, caller.ID(), file.Meeting)
+	if err != nil {
+		return nil, err
+	}
+	documents, err := h.documentsWithFile(ctx, caller, file)
+	if err != nil {
+		return nil, err
+	}
+
+	out := speakingNoteIcon(own.TextOfPoints(file.Item), caller.Person.Name, h.Now())
+	for _, d := range documents {
+		placed, err := h.mapStrokesToVersion(ctx, caller, file, d, ink.JoinVersions(own.LayersOf(file.Item, d)).StrokesOnPage(0))
+		if err != nil {
+			return nil, err
+		}
+
+		for _, stroke := range placed {
+			stroke.AuthorName = caller.Person.Name
+			out = append(out, stroke)
+		}
+	}
+	return out, nil
+}
+
+// documentsWithFile returns the documents of an item that have a file as a version, and last the file's own (SPEC [W7]).
+func (h *DocumentHandler) documentsWithFile(ctx context.Context, caller httpx.Caller, file protocol.FileRef) ([]meeting.Document, error) {
+	s, _, err := h.Registry.Meetings().VisibleState(ctx, caller.ID(), file.Meeting)
+	out := slices.DeleteFunc(slices.Clone(s.Contents[file.Item].Documents), func(d meeting.Document) bool { return !d.HasFile(file.Hash) })
+	return append(out, s.DocumentOfLayer(caller.Person.ID, meeting.LayerID{Item: file.Item, Document: meeting.DocumentID(file.Hash)})), err
+}
+
+// speakingNoteIcon returns the icon on the first page that holds the text of a person's points, or nothing if text is empty.
 func speakingNoteIcon(text, author string, now time.Time) []annotate.Stroke {
 	if text == "" {
 		return nil
@@ -257,46 +271,114 @@ func newMarginNote(id string, version int, x, width float64, text string) annota
 	return annotate.Stroke{Stroke: s, StaysOnPage: true}
 }
 
-// mapStrokesToVersion converts the positions of pen strokes to the document version that is exported. Strokes drawn on
-// earlier versions get a label. Strokes that cannot be placed reliably are listed in a margin note. Strokes drawn on
-// later versions are omitted.
+// mapStrokesToVersion is placeStrokes for an export, with a note that lists the strokes that cannot follow.
 func (h *DocumentHandler) mapStrokesToVersion(
 	ctx context.Context,
 	caller httpx.Caller,
 	file protocol.FileRef,
+	d meeting.Document,
 	strokes []ink.Stroke,
-	files map[int]string,
-	version int,
-) (out []annotate.Stroke, err error) {
+) ([]annotate.Stroke, error) {
+	version := d.VersionWithFile(file.Hash).Number
+	placed, err := h.placeStrokes(ctx, caller, strokes, placement{to: file, version: version, from: file, document: d, quotes: true})
+	if len(placed.unplacedPages) > 0 {
+		placed.strokes = append(placed.strokes, marginNoteForUnplacedStrokes(placed.unplacedPages, version))
+	}
+	return placed.strokes, err
+}
+
+// placement says where placeStrokes puts the strokes of a document.
+type placement struct {
+	document meeting.Document
+	from     protocol.FileRef // has the document's meeting and item
+	// to is the file that gets them. It counts as this version of the document.
+	to      protocol.FileRef
+	version int
+	quotes  bool // whether a warning has the changed words
+}
+
+// placedStrokes is the result of placeStrokes.
+type placedStrokes struct {
+	strokes       []annotate.Stroke
+	unplacedPages map[int][]int // by version, once for each stroke
+	// isSimilar means that at least half of the pages of a version with strokes are in the file.
+	isSimilar bool
+}
+
+// placeStrokes places strokes in a file. Those from earlier versions get a label and, if they have a warning, an attached note in the
+// margin. Strokes from later versions are omitted.
+func (h *DocumentHandler) placeStrokes(
+	ctx context.Context,
+	caller httpx.Caller,
+	strokes []ink.Stroke,
+	p placement,
+) (out placedStrokes, err error) {
+	version := p.version
 	mapsByVersion := map[int]reanchor.Map{}
-	unplacedPages := map[int][]int{}
 	for _, s := range strokes {
-		old := file
-		old.Hash = files[s.Version]
+		old := fileOfVersion(p.from, p.document, s.Version)
 		if _, ok := mapsByVersion[s.Version]; !ok && s.Version < version && h.Gate.Allows(old, meeting.FormPages) {
-			if mapsByVersion[s.Version], err = h.positionMap(ctx, caller, file, old.Hash); err != nil {
-				return nil, err
+			if mapsByVersion[s.Version], err = h.positionMap(ctx, caller, p.to, old); err != nil {
+				return out, err
 			}
+
+			pages := mapsByVersion[s.Version].Pages
+			found := slices.DeleteFunc(slices.Clone(pages), func(page int) bool { return page == 0 })
+			out.isSimilar = out.isSimilar || 2*len(found) >= len(pages)
 		}
 	}
 
+	var all []ink.Stroke
+	out.unplacedPages = map[int][]int{}
 	placed := reanchor.Place(strokes, version, mapsByVersion)
 	for _, s := range strokes {
-		switch moved, ok := placed[s.ID]; {
-		case ok:
-			out = append(out, annotate.Stroke{Stroke: moved, Subject: "phiên bản " + strconv.Itoa(s.Version)})
-		case s.Version == version:
-			out = append(out, annotate.Stroke{Stroke: s})
-		case s.Version < version:
-			unplacedPages[s.Version] = append(unplacedPages[s.Version], s.Page)
+		for _, moved := range placed.Strokes[s.ID] {
+			all = append(all, moved)
+			out.strokes = append(out.strokes, annotate.Stroke{Stroke: moved, Subject: "phiên bản " + strconv.Itoa(s.Version)})
+		}
+
+		if s.Version == version {
+			all = append(all, s)
+			out.strokes = append(out.strokes, annotate.Stroke{Stroke: s})
+		} else if s.Version < version && placed.Strokes[s.ID] == nil {
+			out.unplacedPages[s.Version] = append(out.unplacedPages[s.Version], s.Page)
 		}
 	}
 
-	if len(unplacedPages) > 0 {
-		out = append(out, marginNoteForUnplacedStrokes(unplacedPages, version))
+	for _, w := range placed.Warnings {
+		var words []notesummary.ChangedWords
+		if p.quotes {
+			old := fileOfVersion(p.from, p.document, w.Version)
+			words = notesummary.WordsOfChanges(w.Changes, h.textsOf(ctx, caller, old), h.textsOf(ctx, caller, p.to))
+		}
+
+		note := notesummary.WarningNote(w, notesummary.WarningText(w, words), mapsByVersion[w.Version].TargetPaper(w.Page), all)
+		note.ID = fmt.Sprintf("%s%d-%d-%.40s", annotate.WarningIDPrefix, w.Version, w.Page, w.IDs[0])
+		note.Version = version
+		note.AttachedTo = w.IDs[0]
+		all = append(all, note)
+		out.strokes = append(out.strokes, annotate.Stroke{Stroke: note})
 	}
 
 	return out, nil
+}
+
+func fileOfVersion(place protocol.FileRef, d meeting.Document, number int) protocol.FileRef {
+	v, _ := d.Version(number)
+	place.Hash = v.Hash
+	return place
+}
+
+// textsOf returns the text of each page of a file. There is none if the caller may not quote the file.
+func (h *DocumentHandler) textsOf(ctx context.Context, caller httpx.Caller, ref protocol.FileRef) func(page int) protocol.PageText {
+	return func(page int) protocol.PageText {
+		file, err := h.Gate.Open(ctx, gate.Request{FileRef: ref, To: recipientOf(caller), Form: meeting.FormExact})
+		if err != nil {
+			return protocol.PageText{}
+		}
+		text, _ := file.Text(ctx, page) // the warning is then given without the words
+		return text.PageText(page)
+	}
 }
 
 // marginNoteForUnplacedStrokes returns a margin note that lists the versions and pages of the strokes that could not

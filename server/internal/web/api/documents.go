@@ -111,9 +111,7 @@ func (h *DocumentHandler) openForPositions(ctx context.Context, caller httpx.Cal
 }
 
 // positionMap returns the map from another version of a document, with this hash, in the same place.
-func (h *DocumentHandler) positionMap(ctx context.Context, caller httpx.Caller, to protocol.FileRef, hash string) (reanchor.Map, error) {
-	from := to
-	from.Hash = hash
+func (h *DocumentHandler) positionMap(ctx context.Context, caller httpx.Caller, to, from protocol.FileRef) (reanchor.Map, error) {
 	file, errNew := h.openForPositions(ctx, caller, to)
 	old, errOld := h.openForPositions(ctx, caller, from)
 	if err := cmp.Or(errNew, errOld); err != nil {
@@ -410,7 +408,9 @@ func (h *DocumentHandler) servePositionMap(r httpx.Request) (out reanchor.Map, e
 		return out, err
 	}
 	return compareVersions(r, func(ctx context.Context) (reanchor.Map, error) {
-		return h.positionMap(ctx, r.Caller, request.FileRef, r.Query("from"))
+		from := request.FileRef
+		from.Hash = r.Query("from")
+		return h.positionMap(ctx, r.Caller, request.FileRef, from)
 	})
 }
 

@@ -21,6 +21,8 @@ import (
 
 func (h *DocumentHandler) registerNotes(r *httpx.Router) {
 	httpx.Handle(r, protocol.ListNotes, h.listNotes, httpx.Route{Summary: "List the caller's private notes"})
+	httpx.Handle(r, protocol.CarryOverNotes, h.carryOverNotes,
+		httpx.Route{Summary: "Add the caller's notes from earlier meetings", Routine: true})
 	httpx.Handle(r, protocol.GetNoteSummary, h.exportNoteSummary,
 		httpx.Route{Summary: "Download a summary of the caller's private notes", Produces: "pdf"})
 }
@@ -111,7 +113,9 @@ func (h *DocumentHandler) collectNotes(ctx context.Context, r httpx.Request) (ou
 	items := source.Collect(func(layer meeting.LayerID, d meeting.Document) []notesummary.Page {
 		return source.Pages(layer, d, func(old meeting.Version) reanchor.Map {
 			latest := protocol.FileRef{Meeting: id, Item: layer.Item, Hash: d.LatestVersion().Hash}
-			anchors, _ := h.positionMap(ctx, r.Caller, latest, old.Hash) // without it, notes keep their version
+			from := latest
+			from.Hash = old.Hash
+			anchors, _ := h.positionMap(ctx, r.Caller, latest, from) // without it, notes keep their version
 			return anchors
 		})
 	})

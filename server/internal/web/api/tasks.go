@@ -104,6 +104,7 @@ func (h *TaskHandler) listMeetingTasks(r httpx.Request) (protocol.MeetingTasks, 
 				Due:         t.Due,
 				State:       t.State,
 				Source:      t.Source,
+				Excerpt:     t.Excerpt, // a row has only its box
 				Group:       t.Group,
 				Repeat:      t.Repeat,
 				AssignedAt:  t.AssignedAt,

@@ -438,7 +438,7 @@ func (s *Service) ListTasks(ctx context.Context, caller apikey.Caller, q TaskQue
 			}
 
 			entry := taskResource(t)
-			if t.Parent != "" ||
+			if t.Parent != "" || t.Excerpt != nil ||
 				t.UpdatedAt.Before(q.UpdatedSince) ||
 				cmp.Or(q.Status, entry.Status) != entry.Status ||
 				cmp.Or(q.Assignee, entry.Assignee.ID) != entry.Assignee.ID {

@@ -49,7 +49,7 @@ func (p *placer) placeBlankPages(marks []mark, from ink.Paper) {
 
 	for i, k := range marks {
 		key := sheetKey{page, k.sheet(from)}
-		p.placed[k.ID] = moved[i]
+		p.Strokes[k.ID] = moved[i : i+1 : i+1]
 		p.sheets[key] = sheetUse{k.Version, p.sheets[key].isAdded || k.Tool == ink.BlankPage}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/ink/reanchor"
+	"phonghop/shared/pagetext"
 )
 
 func boxStroke(tool ink.Tool, page int, x, y, w, h float64) ink.Stroke {
@@ -29,8 +30,9 @@ func describePlaces(m reanchor.Map, strokes ...ink.Stroke) string {
 	placed := reanchor.Place(strokes, 3, map[int]reanchor.Map{1: m, 2: m})
 	out := slices.Repeat([]string{"-"}, len(strokes))
 	for i, s := range strokes {
-		if points, err := ink.Unpack(placed[s.ID].Ink); err == nil {
-			out[i] = fmt.Sprintf("%d:%.0f,%.0f", placed[s.ID].Page, points[0].X, points[0].Y)
+		for _, moved := range placed.Strokes[s.ID] {
+			points, _ := ink.Unpack(moved.Ink)
+			out[i] = fmt.Sprintf("%d:%.0f,%.0f", moved.Page, points[0].X, points[0].Y)
 		}
 	}
 
@@ -38,11 +40,18 @@ func describePlaces(m reanchor.Map, strokes ...ink.Stroke) string {
 }
 
 func TestMarginFollowsTheLineBesideIt(t *testing.T) { // [W10a]
-	// Line n is at 80+20n. Line 2 changes, lines from 10 on move down by 100, and lines from 25 on go to page 2.
-	lines := uniqueLines(60)
-	old := paginate(lines)
-	lines[2] = "Nội dung mới"
-	m := reanchor.MapBetweenVersions(old, paginate(slices.Insert(lines, 10, "a", "b", "c", "d", "e")))
+	// Line n of page 1 is at 80+20n. Line 2 is removed, lines from 10 on move down by 100, and lines from 25 on go to page 2.
+	lineAt := func(n int) reanchor.Line {
+		y := float64(80 + 20*(n%30))
+		return reanchor.Line{Page: 1 + n/30, Box: pagetext.Box{72, y, 400, y + 14}}
+	}
+	sizes := slices.Repeat([][2]float64{{595, 842}}, 3)
+	m := reanchor.Map{Pages: []int{1, 2}, Edits: []reanchor.Edit{{}}, Sizes: sizes, TargetSizes: sizes}
+	for n := range 60 {
+		m.Runs = append(m.Runs, reanchor.Run{Line: lineAt(n), Paragraph: n, Target: lineAt(n + 5*min(n/10, 1))})
+	}
+	m.Runs[2] = reanchor.Run{Line: lineAt(2), Paragraph: 2, Edit: 1}
+
 	pen := func(x, y float64) ink.Stroke { return boxStroke(ink.Pen, 1, x, y, 20, 14) }
 	note := func(page int, y, h float64) ink.Stroke { return boxStroke(ink.Note, page, 603, y, 180, h) }
 	highlight := func(y float64) ink.Stroke { return boxStroke(ink.TextHighlight, 1, 72, y, 100, 14) }
@@ -52,14 +61,14 @@ func TestMarginFollowsTheLineBesideIt(t *testing.T) { // [W10a]
 	for name, c := range map[string][2]string{
 		"two remarks":               {describePlaces(m, pen(700, 200), pen(700, 300)), "1:700,200 1:700,400"},
 		"remark at a page break":    {describePlaces(m, pen(700, 560), pen(560, 580), pen(610, 600)), "1:700,660 1:560,680 1:610,700"},
-		"remark at a changed line":  {describePlaces(m, pen(700, 120), pen(700, 140)), "- -"},
+		"remark at a removed line":  {describePlaces(m, pen(700, 120), pen(700, 140)), "- -"},
 		"arrow into the margin":     {describePlaces(m, boxStroke(ink.Arrow, 1, 300, 305, 450, 0)), "1:300,405"},
 		"note by its top edge":      {describePlaces(m, note(1, 254, 200)), "1:603,254"},
 		"note stays on the paper":   {describePlaces(m, note(1, 554, 250)), "1:603,592"},
 		"notes do not overlap":      {describePlaces(m, note(1, 654, 60), note(2, 74, 30)), "2:603,154 2:603,216"},
 		"attached note":             {describePlaces(m, highlight(580), attached), "2:72,80 2:603,0"},
 		"note attached later":       {describePlaces(m, highlight(580), inVersion(2, attached)), "2:72,80 2:603,74"},
-		"highlight of changed text": {describePlaces(m, highlight(120), attached), "- -"},
+		"highlight of removed text": {describePlaces(m, highlight(120), attached), "- -"},
 		"no map":                    {describePlaces(reanchor.Map{}, pen(700, 200)), "-"},
 	} {
 		if c[0] != c[1] {

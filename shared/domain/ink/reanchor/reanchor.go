@@ -1,42 +1,23 @@
-// Package reanchor maps positions in one version of a document to another, so that annotations stay with the words
-// they were made on.
-//
-// It maps only what it is sure of, by text and position or, for pages without text, by image hash. Other annotations
-// stay with their own version. The package has no clock, randomness or I/O.
+// Package reanchor places the marks that were made on one version of a document in another, so that they stay with their words (SPEC
+// [W10]). It works from a [Map], which the comparison of the two versions gives. A mark that may not lie on the words that were meant
+// gets a [Warning], and one whose passage is gone is not placed. The package has no clock, randomness or I/O.
 package reanchor
 
 import (
-	"cmp"
-	"math"
-	"slices"
-
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/pagetext"
 )
 
-// Page is the content of one page. Sizes and boxes are in page points.
-type Page struct {
-	Width, Height float64
-	Lines         []Line // in reading order
-	// ImageHash identifies the appearance of a scan, or of a page without text. It is empty if unknown.
-	ImageHash string
-	// IsScan means that Lines were recognised from an image, so their accents and boxes are inexact.
-	IsScan bool
-}
-
-// Line is a line of text with its bounding box.
-type Line struct {
-	Text string
-	Box  ink.Box
-}
-
-// Map maps positions in an old version of a document to positions in a new version. It is sent as JSON. The zero Map
-// maps nothing.
+// Map says where the words of an old version are in a new one. It has their boxes, in page points, but not their text. It is sent as
+// JSON. The zero Map maps nothing.
 type Map struct {
-	// Pages has one element for each page of the old version. The element is the number of the new page that contains
-	// most of the old page's text, or 0 if there is no such page.
+	// Pages has, for each old page, the number of the new page with most of its words, or 0.
 	Pages []int `json:"pages"`
-	// Areas are sorted by Page.
-	Areas []Area `json:"areas"`
+	// Unchanged lists the old pages, ascending, that are the same as their new page. They have no Runs.
+	Unchanged []int `json:"unchanged,omitempty"`
+	// Runs has the words of the other old pages in reading order, without page numbers and repeated headings.
+	Runs  []Run  `json:"runs,omitempty"`
+	Edits []Edit `json:"edits,omitempty"`
 	// Sizes and TargetSizes have the width and height of each page of the old and the new version.
 	Sizes       [][2]float64 `json:"sizes,omitempty"`
 	TargetSizes [][2]float64 `json:"target_sizes,omitempty"`
@@ -44,22 +25,43 @@ type Map struct {
 	Provisional bool `json:"provisional,omitempty"`
 }
 
-// Area is a part of a page in the old document version that appears unchanged in the new version.
-type Area struct {
-	Page       int        `json:"page"`        // 1-based
-	Box        [4]float64 `json:"box"`         // left, top, right, bottom
-	TargetPage int        `json:"target_page"` // page in the other version
-	// OffsetX and OffsetY are how far the area moved to the right and down.
-	OffsetX float64 `json:"offset_x,omitempty"`
-	OffsetY float64 `json:"offset_y,omitempty"`
+// Line is a part of one line of text.
+type Line struct {
+	Page int          `json:"page"` // 1-based
+	Box  pagetext.Box `json:"box"`
 }
 
-// MaxPointsOutsideArea is how far, in points, a stroke may extend beyond its area. Hand-drawn marks rarely stay within
-// a line's height.
-const MaxPointsOutsideArea = 8
+// Run is adjacent words of an old line that have the same fate. It has either a Target or an Edit. A run without width stands for words
+// that were inserted into a paragraph.
+type Run struct {
+	Line
+	// Paragraph is the same for the runs of one paragraph, or of one row of a table.
+	Paragraph int `json:"paragraph"`
+	// Target is where the same words are now. Each word has the same share of its width as before, to within a point.
+	Target Line `json:"target,omitzero"`
+	// Edit is the number, from 1, of the element of Map.Edits that has replaced the words.
+	Edit int `json:"edit,omitempty"`
+	// IsDoubtful means that another paragraph fits about as well, that a value is in another column, or that a scan is illegible there.
+	IsDoubtful bool `json:"is_doubtful,omitempty"`
+}
 
-// MapPage returns the page of the new document version that contains most of the text of the given old page. It returns
-// 0 if there is no such page.
+// Edit is new words that have taken the place of the runs that refer to it. No run refers to a new paragraph.
+type Edit struct {
+	New  []Line   `json:"new,omitempty"` // empty if words were only removed
+	Kind EditKind `json:"kind,omitempty"`
+}
+
+// EditKind says whether an edit changes the meaning.
+type EditKind string
+
+// The kinds of edits.
+const (
+	OtherWords  EditKind = ""
+	SameWords   EditKind = "same"   // they are split or recognised differently
+	OtherNumber EditKind = "number" // of an article, a point or a row
+)
+
+// MapPage returns the new page with most of the words of an old page, or 0.
 func (m Map) MapPage(page int) int {
 	if page < 1 || page > len(m.Pages) {
 		return 0
@@ -67,9 +69,14 @@ func (m Map) MapPage(page int) int {
 	return m.Pages[page-1]
 }
 
-// NearestPage returns the page of the new document version at which a reader of the given old page should continue. If
-// the old page has no match in the new version, NearestPage uses the last earlier page that has a match. The result is
-// at least 1.
+// TargetPaper returns the largest paper of a page of the new version, or the zero Paper.
+func (m Map) TargetPaper(page int) ink.Paper {
+	paper, _ := paperOf(m.TargetSizes, page)
+	return paper
+}
+
+// NearestPage returns the new page at which a reader of an old page should continue: that of the last page up to it that MapPage
+// finds, or else 1.
 func (m Map) NearestPage(page int) int {
 	for p := min(page, len(m.Pages)); p > 0; p-- {
 		if to := m.MapPage(p); to > 0 {
@@ -79,111 +86,10 @@ func (m Map) NearestPage(page int) int {
 	return 1
 }
 
-// MapStroke moves a stroke with the text under it. ok is false if the position is uncertain. For a whole layer, use Place.
-func (m Map) MapStroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
-	points, err := ink.Unpack(s.Ink)
-	if err != nil || len(points) == 0 {
-		return s, false
-	}
-
-	page := 0
-	still := true
-	place := func(box ink.Box, points []ink.Point) bool {
-		a, found := m.areaContaining(s.Page, box)
-		if !found || (page != 0 && a.TargetPage != page) {
-			return false
-		}
-
-		page = a.TargetPage
-		still = still && a.OffsetX == 0 && a.OffsetY == 0
-		for i := range points {
-			points[i].X += a.OffsetX
-			points[i].Y += a.OffsetY
-		}
-
-		return true
-	}
-
-	switch s.Tool {
-	case ink.TextHighlight: // each highlighted line moves with its text
-		for i := 0; i+1 < len(points); i += 2 {
-			if !place(boundingBox(points[i:i+2]), points[i:i+2]) {
-				return s, false
-			}
-		}
-	default:
-		ok = place(boundingBox(points), points)
-	}
-
-	if !ok && s.Tool != ink.TextHighlight {
-		return s, false
-	}
-
-	s.Page = page
-	s.Version = version
-	if !still {
-		s.Ink, err = ink.Pack(points, ink.HasPressure(s.Ink))
-	}
-
-	return s, err == nil
-}
-
 func boundingBox(points []ink.Point) ink.Box {
-	b := ink.Box{MinX: points[0].X, MinY: points[0].Y, MaxX: points[0].X, MaxY: points[0].Y}
+	b := ink.EmptyBox()
 	for _, p := range points {
-		b = ink.Box{MinX: min(b.MinX, p.X), MinY: min(b.MinY, p.Y), MaxX: max(b.MaxX, p.X), MaxY: max(b.MaxY, p.Y)}
+		b = b.Union(ink.Box{MinX: p.X, MinY: p.Y, MaxX: p.X, MaxY: p.Y})
 	}
 	return b
 }
-
-// areaContaining returns the area that contains the box, allowing for MaxPointsOutsideArea.
-func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
-	x := min(MaxPointsOutsideArea, (b.MaxX-b.MinX)/2)
-	y := min(MaxPointsOutsideArea, (b.MaxY-b.MinY)/2)
-
-	b = ink.Box{MinX: b.MinX + x, MinY: b.MinY + y, MaxX: b.MaxX - x, MaxY: b.MaxY - y}
-	if paper, ok := paperOf(m.Sizes, page); ok { // the margin belongs to the rows beside it
-		b.MinX = min(b.MinX, paper.Width)
-		b.MaxX = min(b.MaxX, paper.Width)
-	}
-
-	first, _ := slices.BinarySearchFunc(m.Areas, page, func(a Area, page int) int { return cmp.Compare(a.Page, page) })
-	for _, a := range m.Areas[first:] {
-		if a.Page != page {
-			break
-		}
-		if a.Box[0] <= b.MinX && a.Box[1] <= b.MinY && a.Box[2] >= b.MaxX && a.Box[3] >= b.MaxY {
-			return a, true
-		}
-	}
-
-	return Area{}, false
-}
-
-// IdentityMap returns the map between two versions with identical content.
-func IdentityMap(pages []Page) Map {
-	out := Map{
-		Pages:       make([]int, len(pages)),
-		Areas:       make([]Area, len(pages)),
-		Sizes:       sizesOf(pages),
-		TargetSizes: sizesOf(pages),
-	}
-
-	for i, p := range pages {
-		out.Pages[i] = i + 1
-		out.Areas[i] = Area{
-			Page: i + 1,
-			Box: [4]float64{
-				-ink.AllowedPointsBeyondPageEdge,
-				-ink.AllowedPointsBeyondPageEdge,
-				p.Width + ink.AllowedPointsBeyondPageEdge,
-				p.Height + ink.AllowedPointsBeyondPageEdge,
-			},
-			TargetPage: i + 1,
-		}
-	}
-
-	return out
-}
-
-func roundToHundredths(v float64) float64 { return math.Round(v*100) / 100 }

@@ -49,6 +49,7 @@ var (
 	ReviewDocuments   = Kind{"inbox.review_documents", icons.FileText}
 	DoTask            = Kind{"inbox.do_task", icons.ListChecks}
 	HelpWithTask      = Kind{"inbox.help_with_task", icons.ListChecks}
+	ReadExcerpt       = Kind{"inbox.read_excerpt", icons.Send}
 	ReworkTask        = Kind{"task.did.returned", icons.Undo2}
 	ReadResult        = Kind{"inbox.read_result", icons.ListChecks} // that somebody entered for the user
 	ConfirmTask       = Kind{"inbox.confirm_task", icons.ListChecks}
@@ -85,6 +86,7 @@ type Row struct {
 	Due           time.Time // zero if there is no deadline
 	IsLate, IsNew bool
 	More          int // the number of additional entries that this row summarises
+	ChangedMarks  int // the number of the user's marks whose words a new version has changed
 
 	// Route is where the row leads. It is nil for the kinds that the home screen handles itself, with the fields below.
 	Route route.Route
@@ -113,6 +115,8 @@ type Sources struct {
 	Official []officialdocs.InboxEntry
 	Unread   []officialdocs.InboxEntry
 	Refused  []drafts.RefusedText
+	// ChangedMarks returns Row.ChangedMarks for a document. It may be nil.
+	ChangedMarks func(meetingID string, document meeting.LayerID) int
 }
 
 // Build returns the rows: those about lost work first, then late ones, then by due date, then returned drafts, then the others. Equal
@@ -224,6 +228,7 @@ var kindByObligation = map[obligation.Kind]Kind{
 	obligation.PollAnswer:      AnswerPoll,
 	obligation.TaskResult:      DoTask,
 	obligation.TaskHelp:        HelpWithTask,
+	obligation.TaskReading:     ReadExcerpt,
 	obligation.TaskReview:      ConfirmTask,
 	obligation.TaskDecision:    DecideOnTask,
 }
@@ -393,6 +398,9 @@ func (s Sources) updateRows() (out []Row) {
 			row.Title = e.ItemTitle
 		case agenda.UpdateKindVersion:
 			row.Kind = ReadVersion
+			if s.ChangedMarks != nil {
+				row.ChangedMarks = s.ChangedMarks(e.MeetingID, meeting.LayerID{Item: e.Item, Document: e.Document.ID})
+			}
 		}
 
 		if row.Title != "" && !s.isCovered(e) && e.Document.File.Allows(meeting.FormEntry) { // an item has no title outside its audience

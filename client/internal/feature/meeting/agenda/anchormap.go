@@ -26,7 +26,8 @@ func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVers
 	defer svc.mu.Unlock()
 
 	login := svc.device.CurrentLogin()
-	doc, _ := svc.device.SessionView().Meetings[meetingID].Contents[layerID.Item].Document(layerID.Document)
+	v := svc.device.SessionView()
+	doc := v.Meetings[meetingID].DocumentOfLayer(v.Me.ID, layerID)
 	old, there := doc.Version(oldVersion)
 
 	now, here := doc.Version(newVersion)

@@ -140,7 +140,7 @@ func (svc *Service) tasksOfItem(meetingID string, item meeting.ItemID) (out []ta
 	others, isLoaded := svc.otherPeoplesTasks(meetingID)
 	for _, list := range [][]task.Task{svc.device.SessionView().Tasks.All(), others} {
 		for _, t := range list {
-			isOfItem := t.Source.Meeting == meetingID && t.Source.Item == item
+			isOfItem := t.Source.Meeting == meetingID && t.Source.Item == item && t.IsOfMeeting()
 			if isOfItem && !slices.ContainsFunc(out, func(o task.Task) bool { return o.ID == t.ID }) {
 				out = append(out, t)
 			}

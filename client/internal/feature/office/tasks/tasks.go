@@ -332,6 +332,9 @@ type TaskDraft struct {
 	Assigner  meeting.PersonID
 	Source    task.Source
 	Parent    task.ID // set for a subtask
+	// Excerpt and IsForInformation are as in task.Task.
+	Excerpt          *task.Excerpt
+	IsForInformation bool
 	// Revises is the task that came from an earlier wording of this sentence, or "". AssignTask then updates that task.
 	Revises task.ID
 	// Replaces names the description that the revised task had when the draft was made.
@@ -368,6 +371,9 @@ func (svc *Service) AssignTask(draft TaskDraft) (id task.ID, err error) {
 		Helpers:     Parties(draft.Helpers),
 		IssuedAt:    svc.now(),
 		Every:       draft.Every,
+
+		Excerpt:          draft.Excerpt,
+		IsForInformation: draft.IsForInformation,
 	}
 
 	assignees := DistinctParties(draft.Assignees)

@@ -1,5 +1,3 @@
-//go:build !no_desk
-
 package tasks
 
 import (

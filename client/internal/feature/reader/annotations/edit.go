@@ -2,7 +2,6 @@ package annotations
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/google/uuid"
 
@@ -27,7 +26,7 @@ type undoHistory struct{ undoStack, redoStack []inkEdit }
 // inkEdit is one undoable change: strokes removed and added.
 type inkEdit struct {
 	target         StrokeDestination
-	removed, added []ink.Stroke
+	removed, added []storedStroke
 }
 
 func undoHistoryKeyOf(meetingID string, t StrokeDestination) undoHistoryKey {
@@ -50,7 +49,7 @@ func (svc *Service) AddStroke(meetingID string, target StrokeDestination, s ink.
 		return svc.saveAsPrivate(meetingID, target, s)
 	}
 	if err == nil {
-		svc.pushUndo(meetingID, target, inkEdit{added: []ink.Stroke{s}})
+		svc.pushUndo(meetingID, target, inkEdit{added: []storedStroke{{s, target.Layer}}})
 	}
 
 	return err
@@ -61,7 +60,7 @@ func (svc *Service) saveAsPrivate(meetingID string, target StrokeDestination, s 
 	if err := svc.submitAddStroke(meetingID, target, s); err != nil {
 		return err
 	}
-	svc.pushUndo(meetingID, target, inkEdit{added: []ink.Stroke{s}})
+	svc.pushUndo(meetingID, target, inkEdit{added: []storedStroke{{s, target.Layer}}})
 	svc.device.PostNotice(device.UserNotice{ErrorCode: codeStrokeSavedPrivately, Meeting: meetingID})
 	return nil
 }
@@ -93,40 +92,41 @@ type EraseResult struct {
 // are ignored.
 func (svc *Service) EraseStrokes(meetingID string, target StrokeDestination, results []EraseResult) (err error) {
 	var edit inkEdit
-	var whole []string
+	var whole []storedStroke
 	for _, r := range results {
+		old := svc.findStored(meetingID, target, r.Stroke)
 		if len(r.RemainingPieces) == 0 {
-			whole = append(whole, r.Stroke.ID)
-			if !target.IsShared || r.Stroke.Author == string(svc.device.SessionView().Me.ID) {
-				edit.removed = append(edit.removed, withoutServerFields(r.Stroke))
-			}
+			whole = append(whole, old)
 			continue
 		}
 
-		for i := range r.RemainingPieces {
-			r.RemainingPieces[i] = withoutServerFields(r.RemainingPieces[i])
+		pieces := make([]storedStroke, len(r.RemainingPieces))
+		for i, piece := range r.RemainingPieces {
+			pieces[i] = storedStroke{withoutServerFields(piece), target.Layer}
+			pieces[i].Origin = cmp.Or(old.Origin, old.ID)
+			pieces[i].Version = target.Version // the drafts of a file are displayed with other numbers
 		}
 
-		err = svc.submitReplaceStrokes(meetingID, target, []string{r.Stroke.ID}, r.RemainingPieces)
+		err = svc.submitReplaceStroke(meetingID, target, old, pieces)
 		if device.ErrorCode(err) == string(meeting.NotFound) {
 			continue
 		} else if err != nil {
 			break
 		}
 
-		edit.removed = append(edit.removed, withoutServerFields(r.Stroke))
-		edit.added = append(edit.added, r.RemainingPieces...)
+		edit.removed = append(edit.removed, old)
+		edit.added = append(edit.added, pieces...)
 	}
 
-	for part := range slices.Chunk(whole, ink.MaxStrokesPerCommand) {
-		if eraseErr := svc.submitEraseStrokes(meetingID, target, part); eraseErr != nil {
-			err = eraseErr
-			edit.removed = slices.DeleteFunc(edit.removed, func(s ink.Stroke) bool { return slices.Contains(part, s.ID) })
+	erased, eraseErr := svc.submitEraseStrokes(meetingID, target, whole)
+	for _, s := range erased {
+		if !target.IsShared || s.Author == string(svc.device.SessionView().Me.ID) {
+			edit.removed = append(edit.removed, s)
 		}
 	}
 
 	svc.pushUndo(meetingID, target, edit)
-	return err
+	return cmp.Or(eraseErr, err)
 }
 
 // withoutServerFields clears the fields that the server assigns.
@@ -136,27 +136,50 @@ func withoutServerFields(s ink.Stroke) ink.Stroke {
 	return s
 }
 
-func (svc *Service) submitEraseStrokes(meetingID string, target StrokeDestination, ids []string) error {
-	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.EraseStrokes{
-		Item:     target.Layer.Item,
-		Document: target.Layer.Document,
-		IDs:      ids,
-	})
+// submitEraseStrokes returns the strokes whose commands were not refused.
+func (svc *Service) submitEraseStrokes(meetingID string, target StrokeDestination, all []storedStroke) (erased []storedStroke, err error) {
+	for len(all) > 0 {
+		n := 1
+		for n < min(len(all), ink.MaxStrokesPerCommand) && all[n].layer == all[0].layer {
+			n++
+		}
+
+		c := newEraseCommand(all[0].layer, strokesOf(all[:n]))
+		if refusal := svc.device.SubmitInk(meetingID, all[0].layer, !target.IsShared, c); refusal != nil {
+			err = refusal
+		} else {
+			erased = append(erased, all[:n]...)
+		}
+		all = all[n:]
+	}
+	return erased, err
 }
 
-func (svc *Service) submitReplaceStrokes(meetingID string, target StrokeDestination, ids []string, replacements []ink.Stroke) error {
-	if note := replacements[0]; note.Tool == ink.Note { // typed text must survive even if another device has erased the note
-		if err := svc.submitAddStroke(meetingID, target, note); err != nil {
-			return err
+func strokesOf(stored []storedStroke) []ink.Stroke {
+	out := make([]ink.Stroke, len(stored))
+	for i, s := range stored {
+		out[i] = s.Stroke
+	}
+	return out
+}
+
+func (svc *Service) submitReplaceStroke(meetingID string, target StrokeDestination, old storedStroke, pieces []storedStroke) error {
+	// Typed text must survive even if another device has erased the note.
+	if pieces[0].Tool == ink.Note || old.layer != target.Layer {
+		for _, piece := range pieces {
+			if err := svc.submitAddStroke(meetingID, target, piece.Stroke); err != nil {
+				return err
+			}
 		}
-		return svc.submitEraseStrokes(meetingID, target, ids)
+		_, err := svc.submitEraseStrokes(meetingID, target, []storedStroke{old})
+		return err
 	}
 
 	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.ReplaceStrokes{
 		Item:     target.Layer.Item,
 		Document: target.Layer.Document,
-		IDs:      ids,
-		Strokes:  replacements,
+		IDs:      []string{old.ID},
+		Strokes:  strokesOf(pieces),
 	})
 }
 
@@ -228,31 +251,23 @@ func (svc *Service) revert(meetingID string, at agenda.Position, isRedo bool) (I
 	return InkChange{before.asDisplayed(edit.removed), svc.InkAt(meetingID, at).asDisplayed(edit.added)}, nil
 }
 
-func (v InkView) asDisplayed(strokes []ink.Stroke) (out []ink.Stroke) {
+func (v InkView) asDisplayed(strokes []storedStroke) (out []ink.Stroke) {
 	for _, s := range strokes {
 		private, _ := v.Private.Stroke(s.ID)
 		shared, _ := v.Shared.Stroke(s.ID)
-		out = append(out, cmp.Or(private, shared, s))
+		out = append(out, cmp.Or(private, shared, s.Stroke))
 	}
 	return out
 }
 
 // submitEdit submits the commands that remove and add the strokes of an edit. A stroke that has already been deleted
 // stays deleted.
-func (svc *Service) submitEdit(meetingID string, target StrokeDestination, edit inkEdit) (err error) {
-	ids := make([]string, len(edit.removed))
-	for i, s := range edit.removed {
-		ids[i] = s.ID
-	}
-
-	for part := range slices.Chunk(ids, ink.MaxStrokesPerCommand) {
-		err = cmp.Or(err, svc.submitEraseStrokes(meetingID, target, part))
-	}
-
+func (svc *Service) submitEdit(meetingID string, target StrokeDestination, edit inkEdit) error {
+	_, err := svc.submitEraseStrokes(meetingID, target, edit.removed)
 	for _, s := range edit.added {
-		err = cmp.Or(err, svc.submitAddStroke(meetingID, target, s))
+		target.Layer = s.layer
+		err = cmp.Or(err, svc.submitAddStroke(meetingID, target, withoutServerFields(s.Stroke)))
 	}
-
 	return err
 }
 
@@ -281,10 +296,11 @@ func (svc *Service) CopyInk(meetingID string, toShared bool, page ink.Paper) (er
 
 		s = withoutServerFields(s)
 		s.ID = NewStrokeID()
+		s.Origin = ""
 		if err = svc.submitAddStroke(meetingID, to, s); err != nil {
 			break
 		}
-		edit.added = append(edit.added, s)
+		edit.added = append(edit.added, storedStroke{s, to.Layer})
 	}
 
 	svc.pushUndo(meetingID, to, edit)

@@ -8,13 +8,21 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/ink/reanchor"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/notes"
 	"phonghop/shared/protocol"
-	"phonghop/shared/text"
 )
 
 // ImportResult counts the marks of an annotated copy: the strokes that were added, those that the user already had, and the
 // marks that no stroke can stand for.
-type ImportResult struct{ Added, Known, Skipped int }
+type ImportResult struct {
+	Added, Known, Skipped int
+	// OtherVersion is the version of which the file is a copy, or 0 if that is the open one. IsLater means that it follows the open one.
+	OtherVersion int
+	IsLater      bool
+}
 
 // Import adds the marks of an annotated copy of the open document to the user's private notes, as one step to undo. It needs
 // the server. done is called once, on any goroutine. Importing the same copy again adds only what is missing.
@@ -48,18 +56,37 @@ func (svc *Service) addImported(
 	target := svc.InkAt(meetingID, at).Target
 	target.IsShared = false
 
-	own := svc.device.SessionView().Notes[meetingID]
+	c := svc.currentContext(meetingID)
+	d := c.State.DocumentOfLayer(c.Me, target.Layer)
+	open, _ := d.Version(target.Version)
+	if d.IsFile() {
+		open = d.LatestVersion()
+	}
+
+	to := target
+	if v := d.VersionWithFile(marks.Hash); v.Number > 0 && v.Hash != open.Hash {
+		out.OtherVersion = v.Number
+		out.IsLater = v.Number > open.Number
+		if d.IsFile() {
+			to.Layer.Document = meeting.DocumentID(v.Hash)
+		} else {
+			to.Version = v.Number
+		}
+	}
+
+	own := c.View.Notes[meetingID]
+	known := ink.JoinVersions(own.LayersOf(at.Item, d))
 	var edit inkEdit
 	for _, s := range marks.Strokes {
-		if _, isKnown := own.Layer(target.Layer).Stroke(s.ID); isKnown {
+		if _, isKnown := known.Stroke(reanchor.WholeID(s.ID)); isKnown {
 			out.Known++
 			continue
 		}
-		s.Version = target.Version
-		if err = whenOutboxHasRoom(ctx, func() error { return svc.submitAddStroke(meetingID, target, s) }); err != nil {
+		s.Version = to.Version
+		if err = whenOutboxHasRoom(ctx, func() error { return svc.submitAddStroke(meetingID, to, s) }); err != nil {
 			break
 		}
-		edit.added = append(edit.added, s)
+		edit.added = append(edit.added, storedStroke{s, to.Layer})
 	}
 
 	svc.pushUndo(meetingID, target, edit)
@@ -67,10 +94,11 @@ func (svc *Service) addImported(
 	out.Skipped = marks.Skipped
 
 	words := func(s string) string { return strings.Join(strings.Fields(s), " ") }
-	if old := own.SpeakingNote(at.Item); err == nil && !strings.Contains(words(old), words(marks.SpeakingNote)) {
-		// either may be the newer one
-		out.Added++
-		err = svc.SetSpeakingNote(meetingID, at.Item, strings.TrimSpace(old+"\n\n"+marks.SpeakingNote), text.BaseOf(old))
+	for line := range strings.Lines(marks.SpeakingNote) {
+		if err == nil && !strings.Contains(words(own.TextOfPoints(at.Item)), words(line)) {
+			out.Added++
+			err = svc.SetPoint(meetingID, at.Item, notes.Point{ID: NewStrokeID(), Text: line}, "")
+		}
 	}
 
 	return out, err

@@ -8,6 +8,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/ink/reanchor"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -32,7 +33,7 @@ func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 	pen := svc.pen
 	svc.mu.Unlock()
 	s := svc.currentContext(meetingID)
-	out := svc.inkAt(s, pos)
+	out := svc.inkAt(s, pos, true)
 
 	out.Pen = pen
 	if pen.Tool == ToolLaser && !out.CanUseLaser {
@@ -52,7 +53,7 @@ func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 
 // SharedInk returns only the shared layer at a position, which everyone may see.
 func (svc *Service) SharedInk(meetingID string, pos agenda.Position) InkView {
-	out := svc.inkAt(svc.currentContext(meetingID), pos)
+	out := svc.inkAt(svc.currentContext(meetingID), pos, false)
 	out.Private = ink.Layer{}
 	out.UnmatchedPages = nil
 	return out
@@ -60,7 +61,7 @@ func (svc *Service) SharedInk(meetingID string, pos agenda.Position) InkView {
 
 // inkAt returns the annotations on the page at the given position. The result includes strokes that were drawn on other
 // versions of the document and mapped to this page.
-func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
+func (svc *Service) inkAt(s meetingContext, pos agenda.Position, withPrivate bool) InkView {
 	out := s.baseInkView(pos)
 	t := out.Target
 	if t.Page == 0 {
@@ -68,14 +69,29 @@ func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 	}
 
 	written := out
-	var mine, ours []UnmatchedAnnotatedPage
-	out.Private, mine = svc.remapLayerToVersion(s.ID, t.Layer, t.Version, false, written.Private)
-	out.Shared, ours = svc.remapLayerToVersion(s.ID, t.Layer, t.Version, true, written.Shared)
-	for _, l := range slices.Concat(mine, ours) {
+	mine := svc.remapPrivate(s, t)
+	ours := svc.remap(remappedLayerKey{meeting: s.ID, layer: t.Layer, version: t.Version, isShared: true}, written.Shared)
+	out.Private = mine.layer
+	out.Shared = ours.layer
+	d := s.State.DocumentOfLayer(s.Me, t.Layer)
+	shown, _ := d.Version(t.Version)
+	if d.IsFile() {
+		shown = d.LatestVersion()
+	}
+
+	for _, l := range slices.Concat(mine.unmatchedPages, ours.unmatchedPages) {
 		if l.nearestPage == t.Page {
 			out.UnmatchedPages = append(out.UnmatchedPages, l)
 		}
 	}
+
+	const reach = 2 // pages that may be on the screen beside the current one
+	isFar := func(w reanchor.Warning) bool { return w.Page < t.Page-reach || w.Page > t.Page+reach }
+	warnings := slices.Clone(ours.Warnings)
+	if withPrivate {
+		warnings = append(warnings, mine.Warnings...)
+	}
+	out.Warnings = svc.Describe(s.ID, t.Layer, shown.Hash, slices.DeleteFunc(warnings, isFar)...)
 
 	s.fillPageSummary(&out, written)
 	out.CanClear = out.CanEraseOthersStrokes &&
@@ -147,7 +163,8 @@ func (c meetingContext) sharingDeniedTranslationKey(item meeting.ItemID, l ink.L
 // the strokes as they were before being mapped to the displayed document version.
 func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 	older := func(l ink.Layer, id string) {
-		if s, _ := l.Stroke(id); s.Version < out.Target.Version && (out.OldestSourceVersion == 0 || s.Version < out.OldestSourceVersion) {
+		s, ok := l.Stroke(id)
+		if ok && s.Version < out.Target.Version && (out.OldestSourceVersion == 0 || s.Version < out.OldestSourceVersion) {
 			out.OldestSourceVersion = s.Version
 		}
 	}
@@ -287,7 +304,13 @@ func (svc *Service) HideInk(meetingID string, hidden bool) error {
 // not by page number, because a stroke drawn on an earlier document version keeps the page number of that version.
 func (svc *Service) ClearInk(meetingID string) (err error) {
 	v := svc.Ink(meetingID)
-	for part := range slices.Chunk(v.Shared.StrokesOnPage(v.Target.Page), ink.MaxStrokesPerCommand) {
+	v.Target.IsShared = true
+	strokes := v.Shared.StrokesOnPage(v.Target.Page)
+	for i, s := range strokes {
+		strokes[i] = svc.findStored(meetingID, v.Target, s).Stroke
+	}
+
+	for part := range slices.Chunk(strokes, ink.MaxStrokesPerCommand) {
 		err = cmp.Or(err, svc.device.SubmitInk(meetingID, v.Target.Layer, false, newEraseCommand(v.Target.Layer, part)))
 	}
 	return err

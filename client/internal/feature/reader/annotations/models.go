@@ -119,6 +119,8 @@ type InkView struct {
 	// contains only the pages whose approximate position is near the current page. Pages with private strokes come
 	// first.
 	UnmatchedPages []UnmatchedAnnotatedPage
+	// Warnings has those about the marks on this page and the pages near it.
+	Warnings []MarkWarning
 	// AnnotatedPages lists the document's pages that have private strokes.
 	AnnotatedPages []int
 	// Authors lists who has strokes on this page's shared layer.

@@ -3,6 +3,7 @@ package annotations
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/shared/domain/ink"
@@ -10,8 +11,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// UnmatchedAnnotatedPage is an annotated page of an earlier document version whose strokes cannot be placed reliably
-// in the displayed version. The user can still see the strokes by opening the earlier version.
+// UnmatchedAnnotatedPage is a page of an earlier version with strokes that have not followed to the displayed one. The user can still see
+// them by opening the earlier version.
 type UnmatchedAnnotatedPage struct {
 	Position    agenda.Position // in the earlier version
 	StrokeCount int
@@ -26,59 +27,60 @@ type remappedLayerKey struct {
 	isShared bool
 }
 
-// remappedLayer caches an annotation layer whose strokes were moved to their positions in one version of the document.
+// remappedLayer is a layer whose strokes were moved to their positions in one version of the document. It does not change once it is
+// cached.
 type remappedLayer struct {
-	source         ink.Layer
+	sources        []ink.Layer
 	anchorMapCount int
-	remapped       ink.Layer
+	layer          ink.Layer
 	unmatchedPages []UnmatchedAnnotatedPage
-	// inputs are the strokes that reanchor.Place depends on, and placed is its result.
+	// inputs are the strokes that reanchor.Place depends on, and Placement is its result.
 	inputs []ink.Stroke
-	placed map[string]ink.Stroke
+	reanchor.Placement
 }
 
-// remapLayerToVersion maps a layer's strokes to their positions in the given document version. The first result holds
-// the strokes drawn on that version, and the strokes of earlier versions that have a reliable match in that version.
-// The second result lists the pages of the strokes that have no match.
-func (svc *Service) remapLayerToVersion(
-	meetingID string,
-	layerID meeting.LayerID,
-	version int,
-	shared bool,
-	layer ink.Layer,
-) (anchored ink.Layer, unanchoredPages []UnmatchedAnnotatedPage) {
-	if layer.Len() == 0 || svc.device.CurrentLogin() == nil {
-		return layer, nil
+// remap returns the strokes that were drawn on a version of a document, with those of its earlier versions that have followed. sources is
+// one layer, or the result of notes.State.LayersOf.
+func (svc *Service) remap(key remappedLayerKey, sources ...ink.Layer) *remappedLayer {
+	if !slices.ContainsFunc(sources, func(l ink.Layer) bool { return l.Len() > 0 }) || svc.device.CurrentLogin() == nil {
+		return &remappedLayer{layer: sources[len(sources)-1]}
 	}
 
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 
-	key := remappedLayerKey{meeting: meetingID, layer: layerID, version: version, isShared: shared}
 	was := svc.remappedLayers[key]
-	if was != nil && was.source.IsCopyOf(layer) {
+	if was != nil && slices.EqualFunc(was.sources, sources, ink.Layer.IsCopyOf) {
 		for _, l := range was.unmatchedPages { // triggers the download of missing maps
-			svc.agenda.AnchorMap(meetingID, layerID, l.Position.Place.Version, version)
+			svc.agenda.AnchorMap(key.meeting, key.layer, l.Position.Place.Version, key.version)
 		}
 		if was.anchorMapCount == svc.agenda.LoadedAnchorMapCount() {
-			return was.remapped, was.unmatchedPages
+			return was
 		}
 	}
 
-	now := &remappedLayer{source: layer, anchorMapCount: svc.agenda.LoadedAnchorMapCount()}
+	now := &remappedLayer{sources: sources, anchorMapCount: svc.agenda.LoadedAnchorMapCount()}
+	all := ink.JoinVersions(sources)
 	pages := map[meeting.PageRef]*UnmatchedAnnotatedPage{}
-	from := svc.placeOldStrokes(key, was, now)
+	from := svc.placeOldStrokes(key, all, was, now)
 
-	now.remapped = layer.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) {
-		if s.Version >= version {
-			return s, s.Version == version
+	var continuations []ink.Stroke
+	now.layer = all.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) {
+		if s.Version >= key.version {
+			return s, s.Version == key.version
 		}
-		moved, ok := now.placed[s.ID]
-		if !ok {
-			addUnmatchedStroke(pages, layerID, s, from[s.Version])
+
+		moved := now.Strokes[s.ID]
+		if len(moved) == 0 {
+			addUnmatchedStroke(pages, key.layer, s, from[s.Version])
+			return s, false
 		}
-		return moved, ok
+		continuations = append(continuations, moved[1:]...)
+		return moved[0], true
 	})
+	for _, s := range continuations {
+		now.layer = now.layer.Apply(ink.StrokeAdded{Stroke: s}, s.Author, time.UnixMilli(s.At))
+	}
 
 	for _, p := range pages {
 		now.unmatchedPages = append(now.unmatchedPages, *p)
@@ -92,14 +94,14 @@ func (svc *Service) remapLayerToVersion(
 	})
 
 	svc.remappedLayers[key] = now
-	return now.remapped, now.unmatchedPages
+	return now
 }
 
-// placeOldStrokes sets now.placed. It reuses the result in was, which may be nil, so that writing on the displayed version
+// placeOldStrokes sets now.Placement. It reuses the result in was, which may be nil, so that writing on the displayed version
 // stays fast. It returns the map from each earlier version, which is the zero Map until it has been loaded.
-func (svc *Service) placeOldStrokes(key remappedLayerKey, was, now *remappedLayer) map[int]reanchor.Map {
+func (svc *Service) placeOldStrokes(key remappedLayerKey, all ink.Layer, was, now *remappedLayer) map[int]reanchor.Map {
 	from := map[int]reanchor.Map{}
-	now.source.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) { // unlike StrokesOnPage, it does not sort
+	all.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) { // unlike StrokesOnPage, it does not sort
 		if s.Version < key.version || s.Tool == ink.BlankPage {
 			now.inputs = append(now.inputs, s)
 		}
@@ -110,9 +112,9 @@ func (svc *Service) placeOldStrokes(key remappedLayerKey, was, now *remappedLaye
 	})
 
 	if was != nil && was.anchorMapCount == svc.agenda.LoadedAnchorMapCount() && slices.Equal(was.inputs, now.inputs) {
-		now.placed = was.placed
+		now.Placement = was.Placement
 	} else {
-		now.placed = reanchor.Place(now.inputs, key.version, from)
+		now.Placement = reanchor.Place(now.inputs, key.version, from)
 	}
 
 	return from
@@ -135,4 +137,57 @@ func addUnmatchedStroke(pages map[meeting.PageRef]*UnmatchedAnnotatedPage, layer
 	if p.Text == "" {
 		p.Text = s.Text
 	}
+}
+
+// remapPrivate is remap for the user's own strokes in the version of a target.
+func (svc *Service) remapPrivate(c meetingContext, t StrokeDestination) *remappedLayer {
+	d := c.State.DocumentOfLayer(c.Me, t.Layer)
+	key := remappedLayerKey{meeting: c.ID, layer: t.Layer, version: t.Version}
+	if d.IsFile() {
+		key.version = d.LatestVersion().Number
+	}
+	return svc.remap(key, c.View.Notes[c.ID].LayersOf(t.Layer.Item, d)...)
+}
+
+// storedStroke is a stroke as it was made, in the layer that has it.
+type storedStroke struct {
+	ink.Stroke
+	layer meeting.LayerID
+}
+
+// findStored returns the stroke that a displayed one stands for. If there is none, it returns the displayed one.
+func (svc *Service) findStored(meetingID string, t StrokeDestination, shown ink.Stroke) storedStroke {
+	c := svc.currentContext(meetingID)
+	ids := []meeting.LayerID{t.Layer}
+	layerOf := func(id meeting.LayerID) ink.Layer { return c.State.Layers[id] }
+	if !t.IsShared {
+		ids = c.State.DocumentOfLayer(c.Me, t.Layer).LayerIDs(t.Layer.Item)
+		layerOf = c.View.Notes[meetingID].Layer
+	}
+
+	for _, strokeID := range []string{shown.ID, reanchor.WholeID(shown.ID)} {
+		for _, id := range slices.Backward(ids) {
+			if s, ok := layerOf(id).Stroke(strokeID); ok {
+				return storedStroke{s, id}
+			}
+		}
+	}
+	return storedStroke{shown, t.Layer}
+}
+
+// ChangedMarks returns the number of the user's marks on a document whose words the latest version has changed or removed. It is 0 until
+// the device has the maps between the versions.
+func (svc *Service) ChangedMarks(meetingID string, id meeting.LayerID) (count int) {
+	c := svc.currentContext(meetingID)
+	latest := c.State.DocumentOfLayer(c.Me, id).LatestVersion().Number
+	r := svc.remapPrivate(c, StrokeDestination{Layer: id, Version: latest})
+
+	isCounted := map[string]bool{}
+	for _, w := range r.Warnings {
+		if len(w.Changes) > 0 && !isCounted[w.IDs[0]] {
+			isCounted[w.IDs[0]] = true
+			count++
+		}
+	}
+	return count + r.Lost
 }

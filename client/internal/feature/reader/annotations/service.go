@@ -24,19 +24,28 @@ type Service struct {
 	sharedLayerPageByMeeting map[string]agenda.Position
 	undoHistories            map[undoHistoryKey]*undoHistory
 	remappedLayers           map[remappedLayerKey]*remappedLayer // cache of re-anchored layers
-	notedPages               map[remappedLayerKey]notedPages     // cache for Summary
+	texts                    map[textKey]cachedText
+	carryOvers               map[string]carryOver            // by meeting; see carryOverNotes
+	notedPages               map[remappedLayerKey]notedPages // cache for Summary
 }
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host, agendaService *agenda.Service, readerService *reader.Service) *Service {
 	svc := &Service{device: d, agenda: agendaService, reader: readerService, pen: loadPenSettings(d.DeviceCache())}
-	d.AddHooks(device.FeatureHooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, OnCommandRefused: svc.onCommandRefused})
+	d.AddHooks(device.FeatureHooks{
+		OnLoginStart:     svc.onLoginStart,
+		OnChange:         svc.onChange,
+		Reconcile:        svc.carryOverNotes,
+		OnCommandRefused: svc.onCommandRefused,
+	})
 	return svc
 }
 
 func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+	svc.carryOvers = map[string]carryOver{}
+	svc.texts = map[textKey]cachedText{}
 	svc.notedPages = map[remappedLayerKey]notedPages{}
 	svc.sharedLayerPageByMeeting = map[string]agenda.Position{}
 	svc.undoHistories = map[undoHistoryKey]*undoHistory{}

@@ -8,29 +8,21 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/notesummary"
-	"phonghop/shared/text"
 )
 
 // Summary is the user's private notes in a meeting.
 type Summary struct {
 	// IsLoaded is false unless the device has the meeting open.
 	IsLoaded bool
-	// OffersSpeakingNotes is false for a shelf, a poll and a closed meeting.
-	OffersSpeakingNotes bool
-	Items               []notesummary.Item
-}
-
-// SpeakingNote is what the user plans to say on an agenda item.
-type SpeakingNote struct {
-	// IsOffered is true if there is a text, or the user may still speak.
-	IsOffered       bool
-	ItemTitle, Text string
+	// OffersPoints is false for a shelf, a poll and a closed meeting.
+	OffersPoints bool
+	Items        []notesummary.Item
 }
 
 // notedPages is a cached result of notesummary.Source.Pages, with what it was made from.
 type notedPages struct {
 	pages          []notesummary.Page
-	layer          ink.Layer
+	layers         []ink.Layer
 	bookmarks      []notes.Position
 	anchorMapCount int
 	oldVersions    []int
@@ -38,18 +30,19 @@ type notedPages struct {
 
 // Summary returns the user's notes in a meeting. The strokes of unchanged documents are the same slices in each result.
 func (svc *Service) Summary(meetingID string) Summary {
-	v := svc.device.SessionView()
-	s := notesummary.Source{
-		State:  v.Meetings[meetingID],
-		Person: v.Me.ID,
-		Notes:  v.Notes[meetingID],
-		Files:  v.FileStatesIn(meetingID),
-	}
+	s := svc.noteSource(meetingID)
+	return Summary{IsLoaded: s.State.Exists(), OffersPoints: offersPoints(s.State), Items: s.Collect(svc.pagesIn(meetingID, s))}
+}
 
-	items := s.Collect(func(id meeting.LayerID, d meeting.Document) []notesummary.Page {
+func (svc *Service) noteSource(meetingID string) notesummary.Source {
+	v := svc.device.SessionView()
+	return notesummary.Source{State: v.Meetings[meetingID], Person: v.Me.ID, Notes: v.Notes[meetingID], Files: v.FileStatesIn(meetingID)}
+}
+
+func (svc *Service) pagesIn(meetingID string, s notesummary.Source) notesummary.PagesOf {
+	return func(id meeting.LayerID, d meeting.Document) []notesummary.Page {
 		return svc.pagesOf(meetingID, s, id, d)
-	})
-	return Summary{IsLoaded: s.State.Exists(), OffersSpeakingNotes: offersSpeakingNotes(s.State), Items: items}
+	}
 }
 
 func (svc *Service) pagesOf(meetingID string, s notesummary.Source, id meeting.LayerID, d meeting.Document) []notesummary.Page {
@@ -62,8 +55,13 @@ func (svc *Service) pagesOf(meetingID string, s notesummary.Source, id meeting.L
 		svc.agenda.AnchorMap(meetingID, id, old, key.version)
 	}
 
-	now := notedPages{layer: s.Notes.Layer(id), bookmarks: s.Notes.Bookmarks(id), anchorMapCount: svc.agenda.LoadedAnchorMapCount()}
-	if was.layer.IsCopyOf(now.layer) && slices.Equal(was.bookmarks, now.bookmarks) && was.anchorMapCount == now.anchorMapCount {
+	now := notedPages{
+		layers:         s.Notes.LayersOf(id.Item, d),
+		bookmarks:      s.Notes.Bookmarks(id),
+		anchorMapCount: svc.agenda.LoadedAnchorMapCount(),
+	}
+	isSame := slices.EqualFunc(was.layers, now.layers, ink.Layer.IsCopyOf) && slices.Equal(was.bookmarks, now.bookmarks)
+	if isSame && was.anchorMapCount == now.anchorMapCount {
 		return was.pages
 	}
 
@@ -78,26 +76,4 @@ func (svc *Service) pagesOf(meetingID string, s notesummary.Source, id meeting.L
 	}
 
 	return now.pages
-}
-
-func offersSpeakingNotes(s meeting.State) bool {
-	return s.Purpose == meeting.ForMeeting && s.Phase != meeting.Closed
-}
-
-// SpeakingNote returns the user's speaking note on an item, or the zero value if they may not see the item.
-func (svc *Service) SpeakingNote(meetingID string, item meeting.ItemID) SpeakingNote {
-	v := svc.device.SessionView()
-	s := v.Meetings[meetingID]
-	words := v.Notes[meetingID].SpeakingNote(item)
-	if item == "" || !s.MaySeeItem(v.Me.ID, item) {
-		return SpeakingNote{}
-	}
-	return SpeakingNote{IsOffered: words != "" || offersSpeakingNotes(s), ItemTitle: s.ItemDetails(item).Title, Text: words}
-}
-
-// SetSpeakingNote replaces the user's speaking note on an item, or deletes it if words is empty. seen names the text that
-// the user began with; lines that another device has written since are kept. It works offline.
-func (svc *Service) SetSpeakingNote(meetingID string, item meeting.ItemID, words string, seen text.Base) error {
-	c := meeting.SetSpeakingNote{Item: item, Text: words, Replaces: seen}
-	return svc.device.SubmitInk(meetingID, meeting.LayerID{Item: item}, true, c)
 }

@@ -144,6 +144,7 @@ type ProjectorView struct {
 	Page            int
 	PageCount       int
 	Viewport        *session.Viewport
+	Passage         [][4]float64 // see meeting.Content.Passage
 	// PresenterName is the name of the person who is presenting. PresenterIsReporter means that the agenda also lists
 	// this person as the item's reporter.
 	PresenterName       string

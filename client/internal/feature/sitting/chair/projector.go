@@ -168,6 +168,7 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 		out.PageCount = shown.Pages
 	}
 
+	out.Passage = s.Contents[s.Current].Passage
 	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(s.Current))]; ok && part.Page == p.Position.Place {
 		out.Viewport = &part
 	}

@@ -2,6 +2,7 @@ package speakers
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"phonghop/client/internal/core/device"
@@ -20,10 +21,8 @@ type SpeakerQueueView struct {
 	Speaker Speaker
 	// IsSpeaking is true if the user is the current speaker.
 	IsSpeaking bool
-	// SpeakingNote is the user's private note on the item. It is set only while they speak, as are the Questions that
-	// they were called to answer.
-	SpeakingNote string
-	Questions    []agenda.Question
+	// Questions are those that the user is answering. They are set only while the user speaks.
+	Questions []agenda.Question
 	// QueuePosition is the 1-based place of the user's request, or 0. RequestKind and Topic describe that request. If the
 	// user has both an ordinary request and a point of order, these fields describe the ordinary one.
 	QueuePosition   int
@@ -74,6 +73,13 @@ func (svc *Service) Floor(meetingID string) SpeakerQueueView {
 	return out
 }
 
+// MayShow reports whether the user may show a passage to the room, which may already see it.
+func (svc *Service) MayShow(meetingID string, passage meeting.ShowPassage) bool {
+	c := agenda.CurrentContext(svc.device, meetingID)
+	content := c.State.Contents[passage.Item]
+	return c.WouldCommandChangeState(passage) || (content.Shown == passage.PageRef && slices.Equal(content.Passage, passage.Lines))
+}
+
 func floorView(c agenda.MeetingContext) SpeakerQueueView {
 	s := c.State
 	content, known := s.Contents[s.Current]
@@ -91,7 +97,6 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 		out.Speaker = Speaker{agenda.PersonRowOf(p), c.SpeechClock(f.Speech)}
 		out.IsSpeaking = who == c.Me
 		if out.IsSpeaking {
-			out.SpeakingNote = c.View.Notes[c.ID].SpeakingNote(out.Item)
 			out.Questions = c.QuestionsBeingAnswered(out.Item)
 		}
 	}

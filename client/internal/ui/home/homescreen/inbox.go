@@ -125,6 +125,8 @@ func Inbox(env shell.Env, meetings agenda.MeetingsView) []inbox.Row {
 		Official: env.Official.Inbox(),
 		Unread:   env.Official.Unread(),
 		Refused:  env.Drafts.RefusedTexts(),
+
+		ChangedMarks: env.Annotations.ChangedMarks,
 	})
 }
 
@@ -149,6 +151,10 @@ func inboxCards(env shell.Env, rows []inbox.Row, today time.Time) (out []fyne.Ca
 
 		if r.Refused.Meeting != "" {
 			r.Source = findMeeting(env, r.Refused.Meeting).Title
+		}
+		if to, ok := r.Route.(route.DocumentInAgenda); ok && r.ChangedMarks > 0 {
+			r.Source = changedMarksText(env, to.Meeting, r.ChangedMarks)
+			data.Subtitle = r.Source
 		}
 		if r.More > 0 {
 			r.Title = i18n.N("inbox.documents", r.More+1)
@@ -234,4 +240,13 @@ func (v *inboxPage) Model() any {
 func (v *inboxPage) Draw() fyne.CanvasObject {
 	cards := inboxCards(v.Env, v.model.rows, v.model.today)
 	return v.Shell.ListPage(widget.PageHeader{Title: v.Title()}, v.model.status, v.scroll, cards...)
+}
+
+// changedMarksText uses the meeting's form of address.
+func changedMarksText(env shell.Env, meetingID string, count int) string {
+	me := meeting.Participant{}.WithDetailsOf(env.Agenda.Meetings().Me.Person())
+	if me.AddressIn(findMeeting(env, meetingID).FormOfAddress) == meeting.Comrade {
+		return i18n.T("inbox.changed_marks_comrade", count)
+	}
+	return i18n.T("inbox.changed_marks", count)
 }

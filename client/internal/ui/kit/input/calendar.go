@@ -30,7 +30,7 @@ type Calendar struct {
 // openCalendar is a Calendar that is on screen.
 type openCalendar struct {
 	Calendar
-	popup  *popup
+	popup  *widget.Popover
 	title  *widget.Text
 	grid   *fyne.Container
 	cursor time.Time // the day that has the focus; its month is shown
@@ -41,9 +41,9 @@ func (calendar Calendar) ShowBelow(anchor fyne.CanvasObject) {
 	c := &openCalendar{Calendar: calendar, title: widget.NewText("", widget.StyleStrong.Centered()), grid: widget.Column(0)}
 	header := widget.Row(0, 1, widget.NewIconButton(icons.ChevronLeft, "", func() { c.moveByMonths(-1) }), c.title,
 		widget.NewIconButton(icons.ChevronRight, "", func() { c.moveByMonths(1) }))
-	c.popup = newPopup(header, c.grid, 330)
-	c.popup.onKey = c.typedKey
-	if c.popup.show(anchor) {
+	c.popup = widget.NewPopover(header, c.grid, 330)
+	c.popup.OnKey = c.typedKey
+	if c.popup.ShowBelow(anchor) {
 		c.moveTo(c.noonOf(cmp.Or(c.Selected, c.Today)))
 	}
 }
@@ -53,7 +53,7 @@ func (c *openCalendar) noonOf(day time.Time) time.Time {
 }
 
 func (c *openCalendar) pick(day time.Time) {
-	c.popup.close()
+	c.popup.Hide()
 	c.OnPicked(day)
 }
 
@@ -97,7 +97,7 @@ func (c *openCalendar) moveTo(day time.Time) {
 	}
 
 	c.popup.Refresh()
-	focus(c.popup.canvas, month.Day(day.Day()))
+	focus(c.popup.Canvas(), month.Day(day.Day()))
 }
 
 // moveByMonths keeps the day of the month, or uses the last day of a shorter month.

@@ -55,7 +55,7 @@ type Menu struct {
 // openMenu is a Menu that is on screen.
 type openMenu struct {
 	Menu
-	popup  *popup
+	popup  *widget.Popover
 	search *TextField // nil for a short list
 	list   *fyne.Container
 	rows   []*MenuRow
@@ -72,19 +72,19 @@ func (menu Menu) ShowBelow(anchor fyne.CanvasObject) {
 		header = m.search
 	}
 
-	m.popup = newPopup(header, m.list, m.width())
-	m.popup.onKey = m.typedKey
+	m.popup = widget.NewPopover(header, m.list, m.width())
+	m.popup.OnKey = m.typedKey
 	if m.OnClosed != nil {
-		m.popup.onClosed = func() { m.OnClosed(m.Selected) }
+		m.popup.OnClosed = func() { m.OnClosed(m.Selected) }
 	}
 
 	m.filter("")
-	if !m.popup.show(anchor) {
+	if !m.popup.ShowBelow(anchor) {
 		return
 	}
 
 	if m.search != nil && !render.IsPhoneOrTablet() { // do not open the on-screen keyboard unasked
-		m.popup.canvas.Focus(m.search.Focusable())
+		m.popup.Canvas().Focus(m.search.Focusable())
 		return
 	}
 
@@ -104,16 +104,16 @@ func (m *openMenu) newSearchField() *TextField {
 	f := NewSearchField("common.search")
 	f.OnChanged = func(query string) {
 		m.filter(query)
-		m.popup.scroll.ScrollToTop()
+		m.popup.Scroll.ScrollToTop()
 		m.popup.Refresh()
 	}
 
-	f.OnCancelled = func() { m.popup.close() }
+	f.OnCancelled = func() { m.popup.Hide() }
 	f.OnCursorLeft(func(int) { m.focusRow(0) })
 	f.OnSubmitted = func(query string) {
 		switch {
 		case query == "" && m.Multiple:
-			m.popup.close()
+			m.popup.Hide()
 		case query != "" && len(m.rows) > 0:
 			m.pick(m.rows[0])
 			f.SetText("")
@@ -156,7 +156,7 @@ func (m *openMenu) pick(row *MenuRow) {
 	switch at := slices.Index(m.Selected, row.index); {
 	case !m.Multiple:
 		m.Selected = []int{row.index}
-		m.popup.close()
+		m.popup.Hide()
 	case at >= 0:
 		m.Selected = slices.Delete(m.Selected, at, at+1)
 	default:
@@ -172,7 +172,7 @@ func (m *openMenu) pick(row *MenuRow) {
 // focusRow focuses the row that is nearest to the given position.
 func (m *openMenu) focusRow(position int) {
 	if len(m.rows) > 0 {
-		focus(m.popup.canvas, m.rows[min(max(position, 0), len(m.rows)-1)])
+		focus(m.popup.Canvas(), m.rows[min(max(position, 0), len(m.rows)-1)])
 	}
 }
 
@@ -189,7 +189,7 @@ func (m *openMenu) typedKey(key fyne.KeyName) {
 
 	switch step, ok := steps[key]; {
 	case key == fyne.KeyUp && at == 0 && m.search != nil:
-		m.popup.canvas.Focus(m.search.Focusable())
+		m.popup.Canvas().Focus(m.search.Focusable())
 	case ok:
 		m.focusRow(at + step)
 	}
@@ -211,7 +211,7 @@ func newMenuRow(m *openMenu, index int) *MenuRow {
 	}
 
 	r.OnPress = func() { m.pick(r) }
-	r.OnFocus(func() { m.popup.scroll.ScrollIntoView(r) })
+	r.OnFocus(func() { m.popup.Scroll.ScrollIntoView(r) })
 	r.ExtendBaseWidget(r)
 	return r
 }
@@ -228,8 +228,8 @@ func (r *MenuRow) Describe() a11y.Description {
 
 // TypedRune implements fyne.Focusable. Typing continues in the search field, if there is one.
 func (r *MenuRow) TypedRune(typed rune) {
-	if m := r.menu; m.search != nil && m.popup.canvas != nil && typed != ' ' {
-		m.popup.canvas.Focus(m.search.Focusable())
+	if m := r.menu; m.search != nil && m.popup.Canvas() != nil && typed != ' ' {
+		m.popup.Canvas().Focus(m.search.Focusable())
 		m.search.Focusable().TypedRune(typed)
 	}
 }
@@ -270,4 +270,11 @@ func (r *MenuRow) CreateRenderer() fyne.WidgetRenderer {
 
 	minSize := func() fyne.Size { return fyne.NewSize(theme.MinTouchTarget, theme.Scaled(44)) }
 	return render.NewRenderer(r, layout, minSize, refresh, background, mark.Raster, r.texts)
+}
+
+// focus focuses f, except on a phone or tablet, where Fyne opens the on-screen keyboard for any focused widget.
+func focus(c fyne.Canvas, f fyne.Focusable) {
+	if c != nil && !render.IsMobileDriver() {
+		c.Focus(f)
+	}
 }

@@ -61,3 +61,22 @@ func (bottomOverlayLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	bar.Resize(fyne.NewSize(w, h))
 	bar.Move(fyne.NewPos((size.Width-w)/2, size.Height-h-gap))
 }
+
+// WithCornerPanel shows a panel with a shadow over the top right corner of content. width is at 100 % scale.
+func WithCornerPanel(content, panel fyne.CanvasObject, width float32) *fyne.Container {
+	return container.New(cornerPanelLayout{width}, content, widget.NewShadow(), widget.NewFloating(panel))
+}
+
+type cornerPanelLayout struct{ width float32 }
+
+func (cornerPanelLayout) MinSize(objects []fyne.CanvasObject) fyne.Size { return objects[0].MinSize() }
+
+func (l cornerPanelLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	render.Fill(objects[0], size)
+	gap := theme.Scaled(10)
+	width := min(theme.Scaled(l.width), size.Width-2*gap)
+	height := min(widget.HeightFor(objects[2].(*widget.Floating).Parts()[0], width), size.Height-2*gap) //nolint:forcetypeassert // see above
+	for _, o := range objects[1:] {
+		render.Place(o, size.Width-width-gap, gap, width, height)
+	}
+}

@@ -44,7 +44,7 @@ type Page struct {
 	// section is the content of the tab. On the agenda it is the debate of the selected item.
 	section       display.Section
 	serviceCalls  display.Section
-	speakingNote  display.Section
+	points        display.Section
 	notesSection  func() display.Section // nil until that tab is shown
 	desk          *secretaryDesk         // nil unless the user is a secretary and the program has the desk
 	floorControls *speakscreen.FloorControls
@@ -101,12 +101,12 @@ func (v *Page) hasStepBack() bool {
 
 // pageModel is the model of a Page, unless a tab of the desk is shown. Those tabs redraw themselves, so only the frame is left.
 type pageModel struct {
-	frame                 frameModel
-	view                  agenda.MeetingView // with rounded times and progress
-	polls                 []consultations.Row
-	chosenItem            meeting.ItemID
-	showsItem             bool
-	section, speakingNote any
+	frame           frameModel
+	view            agenda.MeetingView // with rounded times and progress
+	polls           []consultations.Row
+	chosenItem      meeting.ItemID
+	showsItem       bool
+	section, points any
 }
 
 // frameModel is what the header and the notices show around any tab.
@@ -145,7 +145,7 @@ func (v *Page) Model() any {
 	}
 
 	v.section = v.tabSection()
-	v.speakingNote = notescreen.SpeakingNoteSection(v.Env, v.MeetingID, v.SelectedItem().ID)
+	v.points = notescreen.PointsSection(v.Env, v.MeetingID, v.SelectedItem().ID)
 	v.polls = v.Consultations.OfItem(meeting.Subject{Meeting: v.MeetingID, Item: v.SelectedItem().ID})
 
 	m := v.view
@@ -158,13 +158,13 @@ func (v *Page) Model() any {
 
 	v.loadFrame()
 	return pageModel{
-		frame:        v.frame,
-		view:         m,
-		polls:        v.polls,
-		chosenItem:   v.chosenItem,
-		showsItem:    v.showsItem,
-		section:      v.section.Model,
-		speakingNote: v.speakingNote.Model,
+		frame:      v.frame,
+		view:       m,
+		polls:      v.polls,
+		chosenItem: v.chosenItem,
+		showsItem:  v.showsItem,
+		section:    v.section.Model,
+		points:     v.points.Model,
 	}
 }
 

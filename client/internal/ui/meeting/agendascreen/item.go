@@ -40,7 +40,7 @@ func (v *Page) buildItem() fyne.CanvasObject {
 	}
 
 	objects = append(objects, v.buildDocuments(i)...)
-	objects = append(objects, v.speakingNote.Draw()...)
+	objects = append(objects, v.points.Draw()...)
 	for _, row := range v.polls {
 		objects = append(objects, consultationscreen.Card(v.Env, row))
 	}

@@ -37,6 +37,10 @@ func taskButtons(firstIsPrimary bool, actions ...taskAction) *fyne.Container {
 	return widget.NewWrappingRow(theme.Gap, out...)
 }
 
+func mayAwaitDecision(r tasks.TaskRow) bool {
+	return r.IsApprover && !r.IsForInformation && (!r.IsFinished() || !r.Question.IsZero())
+}
+
 // buildPendingDecisionPanels returns one panel for each report, question or request that the task's assigner must
 // answer. The answers to the first are the page's next step; the other panels contain their buttons.
 func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next []taskAction) {
@@ -71,7 +75,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 		})
 	}
 
-	if !r.IsApprover || (r.IsFinished() && r.Question.IsZero()) {
+	if !mayAwaitDecision(r) {
 		return out, next
 	}
 
@@ -174,6 +178,9 @@ func (v *taskPage) buttonsAndMenu(decision []taskAction) (buttons []fyne.CanvasO
 	actions, more := v.availableActions()
 	enter := taskAction{"task.do.enter_result", icons.FilePenLine, v.openResultEntry}
 	switch r := v.data.Row; {
+	case r.IsForInformation:
+		decision = nil
+		actions, more = v.informationActions()
 	case r.IsReadOnly && r.CanEnterResult:
 		return taskButtons(true, enter).Objects, nil
 	case r.IsReadOnly:

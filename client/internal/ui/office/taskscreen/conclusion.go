@@ -61,7 +61,7 @@ func loadConclusionTasks(env shell.Env, meetingID string, item meeting.ItemID, r
 	}
 
 	for _, r := range slices.Concat(b.AssignedByUser, b.AssignedToUser, others) {
-		if r.Source.Meeting == meetingID && r.Source.Item == item {
+		if r.Source.Meeting == meetingID && r.Source.Item == item && r.IsOfMeeting() {
 			set.AssignedTasks = append(set.AssignedTasks, r)
 		}
 	}

@@ -318,12 +318,18 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 		add(i18n.T("task.no_giver"), waiting, icons.Users)
 	}
 
-	switch r.State {
-	case task.Confirmed:
+	if r.IsForInformation {
+		add(i18n.T("task.for_information"), widget.ChipNeutral, icons.Info)
+	}
+
+	switch {
+	case r.State == task.Confirmed && r.IsForInformation:
+		add(i18n.T("task.read"), widget.ChipPositive, icons.Check)
+	case r.State == task.Confirmed:
 		add(i18n.T("task.confirmed"), widget.ChipPositive, icons.Check)
-	case task.Withdrawn:
+	case r.State == task.Withdrawn:
 		add(i18n.T("task.withdrawn"), widget.ChipNeutral, icons.X)
-	case task.Submitted:
+	case r.State == task.Submitted:
 		add(i18n.T("task.handed_in"), waiting, icons.Send)
 	}
 

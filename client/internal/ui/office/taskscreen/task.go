@@ -29,10 +29,12 @@ import (
 type taskPage struct {
 	pane.DeskPanelView
 	shell.Env
-	id           task.ID
-	data         taskModel
-	scroll       *widget.Scroll
-	entersResult bool // the form for the result opens when the task is known
+	id            task.ID
+	data          taskModel
+	scroll        *widget.Scroll
+	entersResult  bool // the form for the result opens when the task is known
+	excerpt       excerptView
+	openedMeeting string // see loadExcerpt
 }
 
 type taskModel struct {
@@ -42,6 +44,7 @@ type taskModel struct {
 	History   []tasks.HistoryEntry
 	Related   relatedTasks
 	Origin    tasks.Origin
+	Excerpt   excerptModel
 	Status    agenda.Status
 }
 
@@ -101,7 +104,7 @@ func (v *taskPage) Model() any {
 		Origin:    env.Tasks.TaskOrigin(v.id),
 		Status:    env.Agenda.Meetings().Status,
 	}
-
+	v.data.Excerpt = v.loadExcerpt(row, v.data.Origin)
 	return v.data
 }
 
@@ -134,6 +137,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, reason, "", nil))
 	}
 
+	objects = append(objects, v.excerptSection()...)
 	objects = append(objects, v.formerAssigneeBanner()...)
 	firstPanel := len(objects)
 	objects = append(objects, asks...)
@@ -162,9 +166,13 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	}
 
 	if o := v.data.Origin; o.Meeting != "" {
+		key := "task.origin"
+		if r.Excerpt != nil {
+			key = "task.excerpt.origin"
+		}
 		objects = append(objects, widget.NewCard(widget.CardData{
 			Badge:       widget.Badge{Icon: icons.FileText},
-			Title:       i18n.T("task.origin"),
+			Title:       i18n.T(key),
 			Subtitle:    o.Title,
 			ShowChevron: true,
 		}, func() {
@@ -219,12 +227,16 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 	}
 	if r.Due != "" {
 		add("task.due_label", display.FormatDueDate(r.Due))
-	} else if !r.IsFinished() {
+	} else if !r.IsFinished() && !r.IsForInformation {
 		add("task.due_label", i18n.T("task.no_due"))
 	}
 
 	add("task.repeat", repeatLabel(r))
-	add("task.lead", personDescription(r.Assignee))
+	if r.IsForInformation {
+		add("task.excerpt.to", personDescription(r.Assignee))
+	} else {
+		add("task.lead", personDescription(r.Assignee))
+	}
 	helpers := ""
 	for i, p := range r.Helpers {
 		if i > 0 {

@@ -156,6 +156,7 @@ func fileOf(t officialdocs.Target, title string) reader.File {
 // readerOptions describes the current file, or else the one that was returned with marks.
 func (v *document) readerOptions(page int) display.ReaderOptions {
 	o := display.ReaderOptions{File: fileOf(v.view.Target, v.Title()), FirstPage: page}
+	o.MarksChanges = v.view.State == official.Submitted && !v.view.Viewer.IsSecretary
 	for _, s := range v.view.Marks {
 		o.Marks = o.Marks.Apply(ink.StrokeAdded{Stroke: s}, "", time.Time{})
 	}

@@ -283,6 +283,28 @@ func TestChairReturnsADraftWithMarks(t *testing.T) {
 	})
 }
 
+func TestChairSeesWhatChangedInReturnedMinutes(t *testing.T) { // [W7]
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openMinutes(r, apptest.Chair, submitted)
+		hash := minutes(r).Latest().File.Hash
+		ref := session.DocumentRef{Meeting: apptest.MeetingID, Item: minutesRef.RouteItem(), Hash: hash}
+		w.Annotate(reader.File{DocumentRef: ref}.View(1).Position, ellipseOnPage2())
+		press(w, "issuing.return", "issuing.send_marks", "issuing.return")
+
+		apptest.Amend(r, protocol.GetChanges, func(c *protocol.Changes) { // the test server reads no words in a generated file
+			c.Changes = []protocol.Change{{Old: "Tường", New: "người khác", Page: 1}}
+		})
+		edited(r)
+		submitted(r)
+		w.ExpectText(i18n.N("changes.count", 1))
+
+		press(w, "issuing.return", "issuing.send_marks", "issuing.return")
+		w = r.Open(apptest.Secretary)
+		w.Go(route.ListedOfficialDocument{Meeting: apptest.MeetingID, Ref: minutesRef, Page: 1})
+		w.ExpectText(i18n.T("issuing.marked_page", 1))
+	})
+}
+
 func TestNextStepIsInViewAfterTheStateChanges(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		closeMeeting(r)

@@ -103,7 +103,7 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 			return v.Shell.TablePage(h, v.model.status, v.table)
 		}
 		return widget.WithNotices(v.Shell.TablePage(h, v.model.status, v.table), pane.BannerStack(v.numbers.Status()))
-	case len(v.model.issued) == 0:
+	case len(v.model.issued)+len(v.model.waiting) == 0:
 		return v.Shell.ListPage(h, v.model.status, v.scroll, v.buildEmpty())
 	}
 
@@ -119,16 +119,22 @@ func (v *registerPage) buildEmpty() fyne.CanvasObject {
 }
 
 func (v *registerPage) buildCards() (rows []fyne.CanvasObject) {
+	if len(v.model.waiting) > 0 {
+		rows = append(rows, widget.NewText(i18n.T("issuing.waiting_for_me"), widget.StyleCardTitle))
+	}
+	for _, e := range v.model.waiting {
+		rows = append(rows, v.buildCard(e, documentCard(e.Row).Chips...))
+	}
+	if len(v.model.waiting) > 0 && len(v.model.issued) > 0 {
+		rows = append(rows, widget.NewText(i18n.T("issuing.issued_list"), widget.StyleCardTitle))
+	}
+
 	for _, e := range v.model.issued[:min(len(v.model.issued), v.model.maxCards)] {
-		data := documentCard(e.Row)
-		data.Subtitle = display.JoinWithDots(data.Subtitle, e.MeetingTitle)
-		data.Chips = nil
 		if e.IsNew {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))
+			rows = append(rows, v.buildCard(e, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent)))
+		} else {
+			rows = append(rows, v.buildCard(e))
 		}
-		rows = append(rows, widget.NewCard(data, func() {
-			v.Shell.Go(route.ListedOfficialDocument{Meeting: e.Meeting, Ref: e.Ref, IsExternal: e.IsExternal})
-		}))
 	}
 
 	if len(v.model.issued) > v.model.maxCards {
@@ -139,6 +145,15 @@ func (v *registerPage) buildCards() (rows []fyne.CanvasObject) {
 	}
 
 	return rows
+}
+
+func (v *registerPage) buildCard(e officialdocs.InboxEntry, chips ...*widget.Chip) fyne.CanvasObject {
+	data := documentCard(e.Row)
+	data.Subtitle = display.JoinWithDots(data.Subtitle, e.MeetingTitle)
+	data.Chips = chips
+	return widget.NewCard(data, func() {
+		v.Shell.Go(route.ListedOfficialDocument{Meeting: e.Meeting, Ref: e.Ref, IsExternal: e.IsExternal})
+	})
 }
 
 // registerRow is one version of a document. Its Meeting is empty if the user may know only its number.

@@ -3,6 +3,7 @@ package inkview
 import (
 	"cmp"
 	"math"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -187,6 +188,7 @@ func (v *View) startLiveStroke(s ink.Stroke) *liveStroke {
 // the image tiles contain it.
 func (v *View) commitStroke(target annotations.StrokeDestination, s ink.Stroke, stroke *liveStroke) {
 	v.liveStrokes[s.ID] = stroke
+	v.lastStrokeAt = v.now()
 	if v.callbacks.OnStroke != nil {
 		v.callbacks.OnStroke(target, s)
 	}
@@ -265,7 +267,31 @@ func (g *freehandGesture) splitStroke() {
 
 func (g *freehandGesture) move(p ink.Point) { g.addPoint(p) }
 
+// minPauseBeforeTap keeps a dot or an accent, which follows other strokes closely, from counting as a tap on a mark.
+const minPauseBeforeTap = 2 * time.Second
+
+// tapsMark offers a gesture that has stayed at its first point as a tap on a highlight, on a typed note or on the line of handwriting.
+func (v *View) tapsMark(target annotations.StrokeDestination, points ...ink.Point) bool {
+	hasMoved := func(p ink.Point) bool {
+		return math.Hypot(p.X-points[0].X, p.Y-points[0].Y)*float64(v.placement.Zoom) >= minShapeDistance
+	}
+	if v.callbacks.OnMarkTapped == nil || target.IsShared || slices.ContainsFunc(points, hasMoved) {
+		return false
+	}
+
+	const reach = 4 // points
+	x, y := points[0].X, points[0].Y
+	isOnLine := len(ink.NewStrokeGridIndex(v.editableStrokes(target, false)).StrokesTouchedBy(x, y, x, y, reach)) > 0
+	return isOnLine && v.callbacks.OnMarkTapped(x, y)
+}
+
 func (g *freehandGesture) end(p ink.Point) {
+	isAfterPause := g.view.now().Sub(g.view.lastStrokeAt) >= minPauseBeforeTap || g.liveStroke.stroke.Tool == ink.Highlighter
+	if isAfterPause && g.view.tapsMark(g.target, append(slices.Clip(g.liveStroke.points), p)...) {
+		g.cancel()
+		return
+	}
+
 	g.addPoint(p)
 	if points := g.liveStroke.points; g.liveStroke.stroke.Tool == ink.Highlighter && len(points) > 1 {
 		if text, ok := g.view.textAt(points[0]); ok { // the text was still loading when the stroke began
@@ -358,6 +384,7 @@ func (s *shapeGesture) end(p ink.Point) {
 	var err error
 	if stroke.Ink, err = ink.Pack(s.shapePointsEndingAt(p), false); err != nil || far < minShapeDistance {
 		s.cancel()
+		s.view.tapsMark(s.target, s.startPoint, p)
 		return
 	}
 

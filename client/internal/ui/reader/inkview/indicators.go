@@ -23,6 +23,7 @@ const (
 	lassoIndicator
 	noteHandleIndicator
 	changeIndicator
+	warningIndicator
 	numIndicators
 )
 

@@ -35,6 +35,8 @@ type Callbacks struct {
 	OnGesture func(e pointer.Event)
 	// OnNote asks to edit the note at a page position, or to create one there.
 	OnNote func(x, y float64)
+	// OnMarkTapped is called when a writing tool only touches a page position. If it returns true, nothing is drawn.
+	OnMarkTapped func(x, y float64) bool
 	// PageText returns the page's words for text highlighting; ok is false if they are not loaded or there are none.
 	PageText func() (t protocol.PageText, ok bool)
 	// OnSelectionChanged is called when the lasso selection changes.
@@ -65,11 +67,12 @@ type View struct {
 	erasedStrokeIDs       map[string]bool
 	erasedStrokeFragments []ink.Stroke
 
-	inkRouter   pointer.InkRouter
-	gesture     gesture
-	gestureArea ink.Box // the paper of the gesture's layer
-	pointerKind pointer.Kind
-	liveStrokes map[string]*liveStroke // those of other participants, and one that is being saved
+	inkRouter    pointer.InkRouter
+	gesture      gesture
+	gestureArea  ink.Box // the paper of the gesture's layer
+	pointerKind  pointer.Kind
+	lastStrokeAt time.Time
+	liveStrokes  map[string]*liveStroke // those of other participants, and one that is being saved
 	// savedLiveStrokes are in the layers, and stay until the tiles contain them.
 	savedLiveStrokes map[string]*liveStroke
 	selectedStrokes  []ink.Stroke
@@ -83,6 +86,7 @@ type View struct {
 	awaitedPause   time.Duration
 	changeTimer    *time.Timer
 	shownChange    annotations.InkChange
+	warningLabels  warningLabels
 	now            func() time.Time
 }
 
@@ -230,6 +234,7 @@ func (v *View) update() {
 	v.showRemoteStrokes()
 	v.drawNoteHandles()
 	v.drawChange()
+	v.drawWarnings()
 	v.showLaser(v.inkState.Laser)
 	v.scheduleTileRequest()
 }

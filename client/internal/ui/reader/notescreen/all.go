@@ -2,6 +2,7 @@ package notescreen
 
 import (
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -148,7 +149,7 @@ func (v *allPage) buildMeeting(m protocol.MeetingNotes) fyne.CanvasObject {
 	data := widget.CardData{
 		Badge:       widget.Badge{Icon: icons.NotebookPen},
 		Title:       title,
-		Subtitle:    preview(m.Text),
+		Subtitle:    display.Truncate(strings.Join(strings.Fields(m.Text), " "), 160),
 		ShowChevron: true,
 	}
 	if m.Pages > 0 {

@@ -2,6 +2,7 @@ package notescreen
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -17,6 +18,7 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/passageview"
 	"phonghop/client/internal/ui/reader/readerscreen"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/meeting"
@@ -38,11 +40,14 @@ type list struct {
 	model         listModel
 	totalPages    int
 	pages         map[pageKey]*page // the listed ones
+	points        map[meeting.ItemID]*passageview.Points
 	isLoadingText bool
 }
 
 type listModel struct {
 	summary        annotations.Summary
+	points         map[meeting.ItemID][]passageview.PointModel
+	tasks          map[meeting.ItemID][]givenTask
 	maxPages       int
 	revision       int // counts the changes of the listed pages' content
 	isSavingPDF    bool
@@ -55,6 +60,7 @@ func newList(env shell.Env, meetingID string, pictures *pictureLoader) *list {
 		meetingID: meetingID,
 		pictures:  pictures,
 		content:   pane.NewComponent(),
+		points:    map[meeting.ItemID]*passageview.Points{},
 		model:     listModel{maxPages: pagesPerStep},
 	}
 }
@@ -67,7 +73,11 @@ func (l *list) load() listModel {
 	l.pages = map[pageKey]*page{}
 	l.totalPages = 0
 	var listed []*page
+	l.model.tasks = l.loadGivenTasks()
+	l.model.points = map[meeting.ItemID][]passageview.PointModel{}
 	for _, item := range l.model.summary.Items {
+		l.points[item.ID] = cmp.Or(l.points[item.ID], &passageview.Points{})
+		l.model.points[item.ID] = l.points[item.ID].Load(l.Env, l.meetingID, item.ID, item.Points)
 		for _, d := range item.Documents {
 			for _, noted := range d.Pages {
 				l.totalPages++
@@ -75,13 +85,14 @@ func (l *list) load() listModel {
 					continue
 				}
 
-				key := pageKey{item: item.ID, at: noted.PageRef, hidesContent: d.IsConfidential || d.IsReplaced}
+				key := keyOf(item.ID, d, noted)
 				p := old[key]
 				if p == nil {
 					p = &page{pageKey: key}
 				}
 
 				p.setNotes(noted)
+				l.describeWarnings(p)
 				l.pages[key] = p
 				listed = append(listed, p)
 			}
@@ -93,6 +104,17 @@ func (l *list) load() listModel {
 	return l.model
 }
 
+func (l *list) describeWarnings(p *page) {
+	for _, e := range p.entries {
+		layer := meeting.LayerID{Item: p.item, Document: p.at.Document}
+		described := l.Annotations.Describe(l.meetingID, layer, p.notes.Hash, e.Warnings...)
+		if !reflect.DeepEqual(described, e.warnings) {
+			e.warnings = described
+			l.model.revision++
+		}
+	}
+}
+
 func (l *list) draw() fyne.CanvasObject {
 	l.content.RebuildIfChanged(l.model, l.build)
 	return l.content.Object()
@@ -102,7 +124,8 @@ func (l *list) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	listed := 0
 	for _, item := range l.model.summary.Items {
-		if item.IsEmpty() || (listed >= l.model.maxPages && l.totalPages > l.model.maxPages) {
+		isEmpty := item.IsEmpty() && len(l.model.tasks[item.ID]) == 0
+		if isEmpty || (listed >= l.model.maxPages && l.totalPages > l.model.maxPages) {
 			continue
 		}
 
@@ -110,8 +133,9 @@ func (l *list) build() fyne.CanvasObject {
 		heading.MaxLines = 2
 
 		objects = append(objects, widget.NewText(itemHeading(item), heading))
-		if item.SpeakingNote != "" {
-			objects = append(objects, l.speakingNoteCard(item))
+		objects = append(objects, l.buildOutcome(item)...)
+		if len(item.Points) > 0 {
+			objects = append(objects, l.pointsCard(item))
 		}
 
 		for _, d := range item.Documents {
@@ -133,7 +157,7 @@ func (l *list) withActions(objects []fyne.CanvasObject) fyne.CanvasObject {
 		above = below
 	}
 
-	if l.model.summary.OffersSpeakingNotes && len(l.model.summary.Items) > 0 {
+	if l.model.summary.OffersPoints && len(l.model.summary.Items) > 0 {
 		write = widget.NewButton(i18n.T("summary.speaking_write"), widget.ButtonTinted, l.chooseItemToSpeakOn).WithIcon(icons.Pencil)
 		above.Add(write)
 	}
@@ -183,7 +207,7 @@ func secondary(key string, args ...any) fyne.CanvasObject {
 func (l *list) buildDocument(item meeting.ItemID, d notesummary.Document) []fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, noted := range d.Pages {
-		if p := l.pages[pageKey{item: item, at: noted.PageRef, hidesContent: d.IsConfidential || d.IsReplaced}]; p != nil {
+		if p := l.pages[keyOf(item, d, noted)]; p != nil {
 			for _, e := range p.entries {
 				rows = append(rows, widget.Divider(), l.buildEntry(d, p, e))
 			}
@@ -218,9 +242,9 @@ func (l *list) buildEntry(d notesummary.Document, p *page, e *entry) fyne.Canvas
 	case e.Kind == notesummary.Bookmark:
 		parts = append(parts, withIcon(icons.Bookmark, "summary.bookmarked"))
 	case e.HasPicture():
-		parts = append(parts, newPicture(e, l.pictures.schedule))
+		parts = append(parts, passageview.NewPicture(e.Entry, e.picture, l.pictures.schedule))
 	case e.Quote != "":
-		parts = append(parts, newQuote(e.Quote, e.Colour))
+		parts = append(parts, passageview.NewQuote(e.Quote, e.Colour, widget.StyleBody))
 	case e.Kind == notesummary.Highlight:
 		parts = append(parts, withIcon(icons.Highlighter, "summary.highlighted"))
 	}
@@ -231,19 +255,30 @@ func (l *list) buildEntry(d notesummary.Document, p *page, e *entry) fyne.Canvas
 	}
 
 	addRemark(e.IsOnBlankPage, "summary.blank_page")
-	addRemark(p.notes.IsOnOldVersion, "summary.old_version", p.at.Version)
+	addRemark(p.notes.IsOnOldVersion && !p.notes.IsGone, "summary.old_version", p.at.Version)
+	addRemark(p.notes.IsWithheld, "summary.withheld")
+	addRemark(p.notes.IsGone, "summary.gone", p.at.Version)
+	for _, w := range e.warnings {
+		parts = append(parts, display.MarkWarning(w))
+	}
 	addRemark(!p.failedAt.IsZero() && (e.HasPicture() || e.Kind == notesummary.Highlight), "summary.not_loaded")
 
-	r := newRow(i18n.T("summary.page", p.at.Page), widget.Column(4, parts...), func() { l.openEntry(d, e) })
-	if e.HasPicture() {
-		r.pictured = e
+	label := i18n.T("summary.page", p.at.Page)
+	open := func() { l.openEntry(d, e) }
+	if !e.HasPicture() {
+		return passageview.NewRow(label, widget.Column(4, parts...), open)
 	}
 
+	r := &picturedRow{entry: e}
+	r.Init(r, label, widget.Column(4, parts...), open)
+	r.HasPicture = true
 	return r
 }
 
 func (l *list) openEntry(d notesummary.Document, e *entry) {
 	switch p := e.page; {
+	case p.notes.IsWithheld:
+		l.Shell.ShowToast(i18n.T("summary.withheld"))
 	case d.IsReplaced:
 		l.Shell.ShowToast(i18n.T("summary.replaced"))
 	case d.IsFile:
@@ -259,4 +294,8 @@ func (l *list) openEntry(d notesummary.Document, e *entry) {
 
 func withIcon(icon icons.Name, key string) fyne.CanvasObject {
 	return widget.Row(6, 1, widget.NewIcon(icon, theme.SecondaryTextColor, 18), widget.NewText(i18n.T(key), widget.StyleBody))
+}
+
+func keyOf(item meeting.ItemID, d notesummary.Document, p notesummary.Page) pageKey {
+	return pageKey{item: item, at: p.PageRef, hidesContent: d.IsConfidential || d.IsReplaced || p.IsWithheld}
 }

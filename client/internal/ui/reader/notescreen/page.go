@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2/canvas"
 
+	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -39,9 +40,10 @@ type page struct {
 
 type entry struct {
 	notesummary.Entry
-	page    *page
-	picture *canvas.Image // has an image only while it is near the viewport
-	retryAt time.Time     // not zero if the image lacks the page
+	page     *page
+	warnings []annotations.MarkWarning
+	picture  *canvas.Image // has an image only while it is near the viewport
+	retryAt  time.Time     // not zero if the image lacks the page
 }
 
 func (p *page) setNotes(n notesummary.Page) {

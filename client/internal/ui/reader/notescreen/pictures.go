@@ -11,6 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/client/internal/ui/reader/passageview"
 )
 
 // Distances from the viewport, as multiples of its height.
@@ -70,14 +71,18 @@ func (l *pictureLoader) update() {
 	}
 }
 
+// picturedRow is the row of an entry with a picture.
+type picturedRow struct {
+	passageview.Row
+	entry *entry
+}
+
 // visitPictures calls visit for each row with a picture inside o, whose top edge is at y.
 func visitPictures(o fyne.CanvasObject, y float32, visit func(e *entry, top, bottom float32)) {
 	var children []fyne.CanvasObject
 	switch o := o.(type) {
-	case *row:
-		if o.pictured != nil {
-			visit(o.pictured, y, y+o.Size().Height)
-		}
+	case *picturedRow:
+		visit(o.entry, y, y+o.Size().Height)
 	case *fyne.Container:
 		children = o.Objects
 	case *widget.Panel:

@@ -1,5 +1,5 @@
 // Package notescreen shows the summary of the user's private notes, for one meeting and over all meetings, and edits
-// speaking notes.
+// the points that the user plans to make.
 package notescreen
 
 import (

@@ -56,7 +56,7 @@ func newComment() ink.Stroke {
 	return note
 }
 
-// openWithNotes opens the sitting for the Member, who has a speaking note, and on page 2 a highlight with a comment, and handwriting.
+// openWithNotes opens the sitting for the Member, who has a point, and on page 2 a highlight with a comment, and handwriting.
 func openWithNotes(r *apptest.Room) *apptest.Window {
 	r.OpenSittingOn(proposal("thue"), 6)
 	w := r.Open(apptest.Member)
@@ -64,10 +64,14 @@ func openWithNotes(r *apptest.Room) *apptest.Window {
 	highlight := apptest.NewStroke(ink.TextHighlight, 85, 400, 320, 416)
 	note := newComment()
 	note.AttachedTo = highlight.ID
-	r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, apptest.BudgetItem, speech, ""))
+	setPoint(w, speech, "")
 	w.Annotate(apptest.ProposalPage(1, 2), highlight, note, newScribble())
 
 	return w
+}
+
+func setPoint(w *apptest.Window, words string, seen text.Base) {
+	w.Must(w.Controller.Annotations.SetPoint(apptest.MeetingID, apptest.BudgetItem, meeting.Point{ID: "p", Text: words}, seen))
 }
 
 func expectReaderAt(w *apptest.Window, title string, page int) {
@@ -85,7 +89,7 @@ func TestLayouts(t *testing.T) {
 		r.ReplaceProposal(proposal("luong"))
 
 		w.Go(notesPanel)
-		w.ExpectText(quoted, i18n.T("summary.old_version", 1))
+		w.ExpectText(quoted, i18n.T("summary.gone", 1))
 		w.ExpectSnapshot("panel")
 
 		w.CheckLayouts("notes-panel", func() { w.Go(notesPanel) })
@@ -109,7 +113,7 @@ func TestEntryOpensItsPlaceInTheOpenReader(t *testing.T) {
 	})
 }
 
-func TestEntryOnTheMinutesOpensThemUnlessTheyWereReplaced(t *testing.T) {
+func TestEntryOnTheMinutesOpensTheirLatestDraft(t *testing.T) {
 	apptest.Run(t, func(r *apptest.Room) {
 		submitMinutes := func() protocol.OfficialStatus {
 			body := protocol.SubmitOfficial{Version: 1, CommentsUntil: r.Now().Add(time.Hour)}
@@ -134,10 +138,7 @@ func TestEntryOnTheMinutesOpensThemUnlessTheyWereReplaced(t *testing.T) {
 		r.Do(apptest.Secretary, meeting.RecordConclusion{Item: apptest.ReportItem, Text: "Thống nhất báo cáo."})
 		submitMinutes()
 		w.Tap(comment)
-		w.ExpectText(comment, i18n.T("summary.replaced"))
-		if got := w.Shell.TopView().Title(); got != i18n.T("ink.my_notes") {
-			r.T.Errorf("a note on replaced minutes opens %q", got)
-		}
+		expectReaderAt(w, "Biên bản", 1)
 	})
 }
 
@@ -149,6 +150,20 @@ func TestQuotesVanishWhenADocumentBecomesConfidential(t *testing.T) {
 
 		r.SetProposalHandling(meeting.Handling{Watermark: true})
 		w.ExpectText(comment, i18n.T("summary.confidential"))
+		w.ExpectNoText(quoted)
+	})
+}
+
+func TestOwnWritingOutlivesAnErasedEarlierVersion(t *testing.T) {
+	apptest.Run(t, func(r *apptest.Room) {
+		w := openWithNotes(r)
+		first := r.LatestHash(apptest.Proposal)
+		r.ReplaceProposal(servertest.PDFAbout("khac han"))
+		r.PresentProposal(2, 1)
+		apptest.Fetch(r, apptest.Secretary, protocol.RequestErasure.With(protocol.EraseFileRequest{Reason: "Tải nhầm"}, first))
+
+		w.Go(notesPanel)
+		w.ExpectText(comment, i18n.T("summary.withheld"))
 		w.ExpectNoText(quoted)
 	})
 }
@@ -241,43 +256,43 @@ func TestMeetingsAreLoadedInBatchesAndOpenedOnDemand(t *testing.T) {
 	})
 }
 
-func TestSpeakingNoteKeepsItsDraft(t *testing.T) {
+func TestPointKeepsItsDraft(t *testing.T) {
 	uitest.RequireDesktop(t)
 	apptest.Run(t, func(r *apptest.Room) {
 		w := openWithNotes(r)
 		expectOnServer := func(want string) {
 			r.T.Helper()
 			own, err := r.Services().Notes.Notes(t.Context(), apptest.Member, apptest.MeetingID)
-			if got := own.SpeakingNote(apptest.BudgetItem); got != want || err != nil {
+			if got := own.TextOfPoints(apptest.BudgetItem); got != want || err != nil {
 				r.T.Errorf("the server has %q, want %q; error: %v", got, want, err)
 			}
 		}
 
-		// An unchanged note is not sent, because it would overwrite a newer one.
-		w.Tap(i18n.T("summary.speaking"))
-		w.Act(func() {
-			r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, apptest.BudgetItem, "Đề nghị mới.", text.BaseOf(speech)))
-		})
+		edit := func() { w.Tap(i18n.T("points.edit")) }
+		points := route.Points{Meeting: apptest.MeetingID, Item: apptest.BudgetItem}
+
+		// An unchanged text does not overwrite a newer one.
+		w.Go(points)
+		edit()
+		w.Act(func() { setPoint(w, "Đề nghị mới.", text.BaseOf(speech)) })
 		w.Tap(i18n.T("common.save"))
 		expectOnServer("Đề nghị mới.")
 
-		w.Tap(i18n.T("summary.speaking"))
+		edit()
 		w.Type(" Hết.")
 		w.Tap(i18n.T("common.cancel"))
-		w.Go(notesPanel)
-		w.Tap("Đề nghị mới.")
+		edit()
 		w.Tap(i18n.T("common.save"))
 		expectOnServer("Đề nghị mới. Hết.")
 
 		// A draft keeps the text that it began with, so what another device writes meanwhile stays.
-		w.Tap("Đề nghị mới. Hết.")
+		edit()
 		w.Type(" Xin cảm ơn.")
 		w.Tap(i18n.T("common.cancel"))
-		w.Act(func() {
-			r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, apptest.BudgetItem, "Soạn ở bàn.", ""))
-		})
+		w.Act(func() { setPoint(w, "Soạn ở bàn.", "") })
 		w.Restart()
-		w.Go(route.SpeakingNote{Meeting: apptest.MeetingID, Item: apptest.BudgetItem})
+		w.Go(points)
+		edit()
 		w.Tap(i18n.T("common.save"))
 		expectOnServer("Soạn ở bàn.\nĐề nghị mới. Hết. Xin cảm ơn.")
 	})

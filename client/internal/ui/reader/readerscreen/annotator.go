@@ -43,6 +43,7 @@ func (a *annotator) model() annotatorState {
 	v.Private = ink.Layer{}
 	v.Shared = ink.Layer{}
 	v.LiveStrokes = nil
+	v.Warnings = nil
 	v.Laser = nil
 	v.PendingCommandCount = 0
 	v.Target.Page = 0

@@ -47,6 +47,7 @@ type changePanelState struct {
 	Result          *protocol.Changes
 	FailureCode     string
 	LastAllowedPage int
+	IsFile          bool
 }
 
 // StartFrom counts the version at a position as read. Following the presenter does not record that.
@@ -56,7 +57,7 @@ func (p *changePanel) StartFrom(at agenda.Position) { p.leftPosition = at }
 func (p *changePanel) Load(v reader.View, isOpen bool) changePanelState {
 	at := v.Position
 	layer := agenda.LayerAt(v.Position)
-	if layer != agenda.LayerAt(p.position) || at.Place.Version != p.position.Place.Version {
+	if !p.position.IsZero() && (layer != agenda.LayerAt(p.position) || at.Place.Version != p.position.Place.Version) {
 		p.state.IsOn = false
 		p.chosenVersion = 0
 		p.list = ChangeList{}
@@ -72,6 +73,9 @@ func (p *changePanel) Load(v reader.View, isOpen bool) changePanelState {
 
 	_, all := p.Service.Versions(p.MeetingID, at.Item, at.Place.Document)
 	n := slices.IndexFunc(all, func(r reader.VersionRow) bool { return r.Number == at.Place.Version })
+	if v.IsFile() {
+		n = len(all) - 1
+	}
 	if n < 1 {
 		return *s
 	}
@@ -80,6 +84,7 @@ func (p *changePanel) Load(v reader.View, isOpen bool) changePanelState {
 	s.Old = all[n-1]
 	s.New = all[n]
 	s.LastAllowedPage = v.LastAllowedPage
+	s.IsFile = v.IsFile()
 
 	s.ReadVersion = p.Service.VersionReadBefore(p.MeetingID, layer, s.New.Number)
 	if left := p.leftPosition; agenda.LayerAt(left) == layer && left.Place.Version < s.New.Number {
@@ -87,6 +92,9 @@ func (p *changePanel) Load(v reader.View, isOpen bool) changePanelState {
 	}
 
 	for _, r := range s.Earlier {
+		if r.IsReturnedByUser {
+			s.ReadVersion = r.Number
+		}
 		if r.Number == cmp.Or(p.chosenVersion, s.ReadVersion) {
 			s.Old = r
 		}
@@ -161,7 +169,7 @@ func (p *changePanel) Draw() []fyne.CanvasObject {
 		out = append(out, p.list.Rows(p.readableChanges(), p.Shell.Redraw, p.show)...)
 	}
 
-	if s.LastAllowedPage == 0 {
+	if s.LastAllowedPage == 0 && !s.IsFile {
 		out = append(out, widget.NewButton(i18n.T("changes.side_by_side"), widget.ButtonTinted, func() {
 			p.Shell.Go(route.VersionComparison{Meeting: p.MeetingID, At: p.position, OldVersion: s.Old.Number})
 		}).WithIcon(icons.PanelLeft))

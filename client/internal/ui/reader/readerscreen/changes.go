@@ -36,7 +36,7 @@ type documentVersions struct {
 func (v *documentVersions) hasVersions() bool {
 	at := v.position.current().Position
 	_, all := v.readerService.Versions(v.meetingID, at.Item, at.Place.Document)
-	return len(all) > 1 && !v.position.isIndependent()
+	return len(all) > 1 && (!v.position.isIndependent() || (v.position.current().IsFile() && !v.window.isPaired()))
 }
 
 // openChanges shows the latest version with the list of its changes.

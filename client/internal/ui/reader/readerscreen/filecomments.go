@@ -84,6 +84,11 @@ func showResult(s *shell.Shell, result annotations.ImportResult, err error) {
 		s.ShowErrorToast(err)
 	case result.Added > 0:
 		imported := i18n.T("ink.imported", i18n.FormatNumber(result.Added))
+		if result.IsLater {
+			imported += " " + i18n.T("ink.imported_on_later", result.OtherVersion)
+		} else if result.OtherVersion > 0 {
+			imported += " " + i18n.T("ink.imported_on", result.OtherVersion)
+		}
 		s.ShowSuccess(i18n.Join(" ", imported, skipped))
 	case result.Known > 0:
 		s.ShowToast(i18n.Join(" ", i18n.T("ink.import_known"), skipped))

@@ -7,6 +7,8 @@ import (
 
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/shell"
 	"phonghop/client/internal/ui/sitting/speakscreen"
@@ -53,7 +55,32 @@ func (f *floorControls) loadFloor() floorState {
 func (f *floorControls) speakerName() string { return f.speaker }
 
 // turnBanner returns the notice about the user's speaking turn, or nil.
-func (f *floorControls) turnBanner() fyne.CanvasObject { return f.speakerControls.Banner() }
+func (f *floorControls) turnBanner() fyne.CanvasObject {
+	if f.showsPointsBesidePage() {
+		return nil
+	}
+	return f.speakerControls.Banner()
+}
+
+// Widths at 100 % scale.
+const (
+	pointsWidth             = 340
+	minWidthForPointsBeside = 1000
+)
+
+// showsPointsBesidePage is true while the user speaks from points, in a reader that is wide enough and has its own header.
+func (f *floorControls) showsPointsBesidePage() bool {
+	isWide := f.window.size().Width >= theme.Scaled(minWidthForPointsBeside)
+	return f.speakerControls.HasAid() && isWide && !f.window.isEmbedded() && !f.console.isOpen() && !f.panels.isOpen()
+}
+
+// withPoints puts the user's points over the margin of the page area, if showsPointsBesidePage.
+func (f *floorControls) withPoints(area fyne.CanvasObject) fyne.CanvasObject {
+	if !f.showsPointsBesidePage() {
+		return area
+	}
+	return pane.WithCornerPanel(area, f.speakerControls.AidPanel(), pointsWidth)
+}
 
 // FloorItems returns the header's button that asks for the floor, during a sitting.
 func (f *floorControls) FloorItems() []widget.BarItem {
@@ -70,6 +97,9 @@ func (f *floorControls) offersFloor() bool {
 // speakItem returns the button that asks for the floor. It stays while that is not possible, and then says why.
 func (f *floorControls) speakItem() widget.BarItem {
 	a := f.speakerControls.Action()
+	if f.showsPointsBesidePage() {
+		a = f.speakerControls.EndAction()
+	}
 	if a.Run == nil {
 		reason := "floor.not_now"
 		if f.speakerControls.IsSpeaking() {

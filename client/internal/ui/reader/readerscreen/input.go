@@ -18,6 +18,7 @@ type inputHandler struct {
 	bookmarks   *bookmarkList
 	palette     *toolPalette
 	notes       *noteEditor
+	marks       *markBar
 	follower    *viewportFollower
 	projector   *viewportSender
 	textActions *textActions
@@ -82,11 +83,14 @@ func (h *inputHandler) Back() bool {
 	return true
 }
 
-// handleTapAt handles taps on notes and links, and moves the projected region when the presenter taps outside it. It returns
+// handleTapAt handles taps on marks, notes and links, and moves the projected region when the presenter taps outside it. It returns
 // false for other taps.
 func (h *inputHandler) handleTapAt(x, y float32) bool {
 	h.shell.Window.Canvas().Unfocus() // the tap has focused the page view, which would keep the reader's keys
 	h.window.noteTouch()
+	if !h.notes.usesTextTool() && h.marks.open(float64(x), float64(y)) {
+		return true
+	}
 	if !h.position.current().IsReadOnly && h.notes.handleTap(float64(x), float64(y)) {
 		return true
 	}

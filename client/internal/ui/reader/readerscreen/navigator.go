@@ -2,6 +2,7 @@ package readerscreen
 
 import (
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/shared/domain/ink"
 )
 
@@ -12,6 +13,9 @@ type areaNavigator struct {
 
 	requestedPage agenda.Position
 	requestedBox  ink.Box
+	// frames are pointed out whenever framedPage is shown.
+	framedPage agenda.Position
+	frames     [][4]float64
 }
 
 // ShowArea opens a page for this user only, and scrolls to the top of box once it has loaded. It unfolds the margin if the
@@ -28,6 +32,13 @@ func (n *areaNavigator) ShowArea(at agenda.Position, box ink.Box) {
 	n.shell.Redraw()
 	n.position.pauseFollowing()
 	n.shell.ShowCommandResult(err)
+}
+
+// ShowMarkedArea is like ShowArea, and also points out the route's frames.
+func (n *areaNavigator) ShowMarkedArea(to route.MarkedArea) {
+	n.framedPage = to.At
+	n.frames = to.Frames
+	n.ShowArea(to.At, to.Box)
 }
 
 // ShowBoxes is ShowArea for the lines of a change on a 1-based page of the shown version.

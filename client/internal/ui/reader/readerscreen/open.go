@@ -118,7 +118,7 @@ func showMarkedArea(env shell.Env, to route.MarkedArea) {
 	}
 
 	if page, ok := env.Shell.TopView().(*Page); ok {
-		page.ShowArea(to.At, to.Box)
+		page.ShowMarkedArea(to)
 	}
 }
 

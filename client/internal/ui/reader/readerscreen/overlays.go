@@ -58,6 +58,7 @@ func (m *messageBar) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasOb
 		return widget.WithNotices(widget.NewTopMiddleBottomLayout(nil, area, widget.WithPadding(8, 4, notice)), message)
 	}
 
+	area = m.floor.withPoints(area)
 	l := overlayLayout{page: m.pageView}
 	if toolbar != nil {
 		floating := widget.NewFloating(toolbar)

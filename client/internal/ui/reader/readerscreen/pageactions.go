@@ -2,6 +2,8 @@ package readerscreen
 
 import (
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/ink"
@@ -34,7 +36,7 @@ func (a *pageActions) list() (items []widget.MenuItem) {
 		items = append(items, widget.MenuItem{
 			Icon:  icons.NotebookPen,
 			Label: i18n.T("ink.left_on", at.Place.Version),
-			Run:   func() { a.navigator.ShowArea(at, ink.Box{}) },
+			Run:   func() { a.showOldVersion(at) },
 		})
 	}
 
@@ -60,6 +62,15 @@ func (a *pageActions) list() (items []widget.MenuItem) {
 	}
 
 	return items
+}
+
+// showOldVersion opens a page with notes that have not followed. For the drafts of a file, the list of notes leads to them.
+func (a *pageActions) showOldVersion(at agenda.Position) {
+	if a.position.current().IsFile() {
+		a.shell.Go(route.Notes{Meeting: a.meetingID})
+	} else {
+		a.navigator.ShowArea(at, ink.Box{})
+	}
 }
 
 func (a *pageActions) hasFloorAndNotice() bool {

@@ -1,6 +1,8 @@
 package readerscreen
 
 import (
+	"slices"
+
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/reader/pageview"
@@ -22,8 +24,9 @@ type pageDisplay struct {
 	hostHighlights func(page int) []pageview.Highlight // see display.ReaderOptions; may be nil
 	layout         *pageLayout
 
-	shownDoc   display.Document // current source of the page view
-	shownLayer meeting.LayerID  // the document in the page view
+	shownPassage [][4]float64
+	shownDoc     display.Document // current source of the page view
+	shownLayer   meeting.LayerID  // the document in the page view
 }
 
 // update updates the page view to the current document and page.
@@ -47,6 +50,7 @@ func (d *pageDisplay) update() {
 	}
 
 	d.scrollToRequestedArea()
+	d.scrollToNewPassage()
 	d.search.selectFirstHit()
 	d.projector.sendIfMoved()
 	d.updateHighlights()
@@ -93,6 +97,15 @@ func (d *pageDisplay) scrollToRequestedArea() {
 	d.pageView.ScrollIntoView(display.PageRectOf([4]float64{box.MinX, box.MinY, box.MaxX, min(box.MaxY, box.MinY+maxHeight)}))
 }
 
+// scrollToNewPassage shows a passage that a speaker has just pointed out.
+func (d *pageDisplay) scrollToNewPassage() {
+	v := d.position.current()
+	if len(v.Passage) > 0 && !slices.Equal(v.Passage, d.shownPassage) && !d.position.isHeld() {
+		d.pageView.ScrollIntoView(display.PageRectOf(v.Passage[0]))
+	}
+	d.shownPassage = v.Passage
+}
+
 // updateHighlights sets the highlights of the visible pages.
 func (d *pageDisplay) updateHighlights() {
 	d.pageView.SetHighlights(d.position.current().Page, d.highlightsOnPage(d.position.current().Page))
@@ -105,6 +118,12 @@ func (d *pageDisplay) updateHighlights() {
 // part of the page is on the projector.
 func (d *pageDisplay) highlightsOnPage(page int) []pageview.Highlight {
 	marks := append(d.projector.highlights(page), d.changes.Highlights(page)...)
+	if v := d.position.current(); page == v.Page {
+		marks = append(marks, display.PassageHighlights(v.Passage)...)
+		if v.Position == d.navigator.framedPage {
+			marks = append(marks, display.PassageHighlights(d.navigator.frames)...)
+		}
+	}
 	if d.hostHighlights != nil {
 		marks = append(marks, d.hostHighlights(page)...)
 	}

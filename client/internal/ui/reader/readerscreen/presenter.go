@@ -93,6 +93,8 @@ func (p *presenterActions) buttons() (out []fyne.CanvasObject) {
 			icon: icons.Users,
 			do:   submit(meeting.HoldFollowers{Item: v.CurrentItem}),
 		},
+		{v.CanForbidPassages && !v.PassagesForbidden, "presenter.forbid_passages", icons.EyeOff, submit(meeting.ForbidPassages{On: true})},
+		{v.CanForbidPassages && v.PassagesForbidden, "presenter.allow_passages", icons.Eye, submit(meeting.ForbidPassages{})},
 		{v.CanRequestPresenterRole, "presenter.ask", icons.Hand, submit(meeting.RequestPresenter{Item: v.CurrentItem})},
 		{v.CanWithdrawPresenterRequest, "presenter.drop_ask", icons.X, p.chairService.WithdrawPresenterRequest},
 	} {

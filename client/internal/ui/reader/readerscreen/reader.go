@@ -2,6 +2,7 @@ package readerscreen
 
 import (
 	"context"
+	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -266,8 +267,15 @@ func (r *Page) PageView() *pageview.PageView { return r.pageView }
 // IsLoaded reports whether the document has loaded.
 func (r *Page) IsLoaded() bool { return r.documents.current() != nil }
 
-// PrivateStrokes returns the user's annotations on all pages.
-func (r *Page) PrivateStrokes() []ink.Stroke { return r.ink.read().Private.StrokesOnPage(0) }
+// PrivateStrokes returns the user's annotations on all pages of the shown file, with those that have followed from earlier drafts.
+func (r *Page) PrivateStrokes() []ink.Stroke {
+	shown := r.Annotations.InkAt(r.meetingID, r.position.current().Position)
+	strokes := slices.Clone(shown.Private.StrokesOnPage(0))
+	for i := range strokes {
+		strokes[i].Version = shown.Target.Version
+	}
+	return strokes
+}
 
 // ShareToolWith makes a finger write in another reader exactly if it does in this one.
 func (r *Page) ShareToolWith(other *Page) {

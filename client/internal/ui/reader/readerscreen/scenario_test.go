@@ -81,7 +81,7 @@ func proposal() servertest.TextPDF {
 	return content
 }
 
-// amended returns the proposal with words about topic in two lines of pages 4 and 6. Notes on these lines cannot be moved there.
+// amended returns the proposal with words about topic in two lines of pages 4 and 6.
 func amended(topic string) servertest.TextPDF {
 	content := proposal()
 	for _, page := range []int{4, 6} {

@@ -98,11 +98,14 @@ func (e *noteEditor) releaseIfClosed() {
 	}
 }
 
+func (e *noteEditor) usesTextTool() bool {
+	return e.palette.isToolActive() && e.ink.current().Pen.Tool == annotations.ToolNote
+}
+
 // handleTap opens the editor for a tap on a typed note, or anywhere while the text tool is selected.
 func (e *noteEditor) handleTap(x, y float64) bool {
 	_, isOnNote := e.ink.StrokeAt(ink.Note, x, y)
-	usesTextTool := e.palette.isToolActive() && e.ink.current().Pen.Tool == annotations.ToolNote
-	if (!isOnNote && !usesTextTool) || !e.ink.Paper().Bounds().Contains(x, y) {
+	if (!isOnNote && !e.usesTextTool()) || !e.ink.Paper().Bounds().Contains(x, y) {
 		return false
 	}
 	e.startNote(x, y)
@@ -120,7 +123,7 @@ func (e *noteEditor) startNote(x, y float64) {
 	e.editNote(e.newDraft(to, note, x, y))
 }
 
-// editNoteOf opens the editor for the note that is attached to a private highlight. A new one goes in the margin.
+// editNoteOf opens the editor for the note that is attached to a private highlight or stroke. A new one goes in the margin.
 func (e *noteEditor) editNoteOf(highlight ink.Stroke) {
 	const usualHeight = 45 // points
 	paper := e.ink.Paper()

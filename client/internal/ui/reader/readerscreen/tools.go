@@ -74,8 +74,8 @@ func (m *toolsMenu) items(l toolbarLayout) (items []widget.MenuItem) {
 
 	if !m.position.isIndependent() {
 		add(true, icons.NotebookPen, "ink.my_notes", func() { m.env.Shell.Go(route.Notes{Meeting: m.meetingID}) })
-		add(m.inkService.SpeakingNote(m.meetingID, v.Position.Item).IsOffered, icons.Mic, "summary.speaking_write",
-			func() { m.env.Shell.Go(route.SpeakingNote{Meeting: m.meetingID, Item: v.Position.Item}) })
+		add(m.inkService.Points(m.meetingID, v.Position.Item).IsOffered, icons.Mic, "summary.speaking_write",
+			func() { m.env.Shell.Go(route.Points{Meeting: m.meetingID, Item: v.Position.Item}) })
 		add(isLoaded && m.documents.allows(meeting.FormCopy), icons.Download, "ink.save", m.exporter.showSaveMenu)
 		add(
 			isLoaded && !v.IsReadOnly && m.documents.allows(meeting.FormExact),

@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/uitest"
 	"phonghop/server/servertest"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 )
 
@@ -189,21 +190,26 @@ func TestPhoneReportsAReplacementAndNotesThatStayBehind(t *testing.T) {
 			w.Back() // closes the list of changes
 		}
 
+		content := proposal()
+		removeLines := func(from, to int) {
+			content.Pages[3].Lines = slices.Delete(content.Pages[3].Lines, from, to)
+			w.ReplaceProposal(content)
+		}
+
 		turnTo(w, 4)
 		w.Annotate(apptest.ProposalPage(1, 4), newScribble())
-		w.ReplaceProposal(amended("chi"))
+		removeLines(3, 5) // those under the scribble
 		w.ExpectText(replaced)
 
 		openNewVersion()
 		w.ExpectNoText(replaced)
 		w.ExpectText(i18n.T("ink.stayed_on", 1))
 
-		w.Annotate(apptest.ProposalPage(2, 4), newScribble())
-		w.ReplaceProposal(amended("vay"))
+		w.Annotate(apptest.ProposalPage(2, 4), apptest.NewStroke(ink.Pen, 130, 140, 250, 156))
+		removeLines(0, 1)
 		openNewVersion()
 		w.ExpectText(i18n.T("ink.stayed_on", 2))
 
-		w.Tap(i18n.T("ink.stayed_on", 2) + "\n" + i18n.T("ink.show_old")) // the toast has no room for a button
 		w.Tap(i18n.T("ink.show_old"))
 		expectProposalAt(w, 2, 4)
 		w.ExpectNoText(i18n.T("ink.stayed_on", 1), i18n.T("ink.stayed_on", 2))

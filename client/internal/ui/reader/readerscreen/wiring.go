@@ -51,6 +51,7 @@ func newPageWith(env shell.Env, o display.ReaderOptions) *Page {
 		palette:       palette,
 	}
 	notes := &noteEditor{readerCore: core, inkService: env.Annotations, ink: ink, palette: palette, ctx: ctx}
+	marks := &markBar{readerCore: core, inkService: env.Annotations, ink: ink, notes: notes}
 	annotator := &annotator{readerCore: core, ink: ink, palette: palette, paper: paper, notes: notes}
 	layerActions := &sharedLayerActions{readerCore: core, inkService: env.Annotations, ink: ink}
 
@@ -89,6 +90,7 @@ func newPageWith(env shell.Env, o display.ReaderOptions) *Page {
 	exporter := &documentExporter{readerCore: core, inkService: env.Annotations}
 	signatures := &signatureInfo{readerCore: core, exporter: exporter}
 	changes := newChangeList(core, env, navigator)
+	changes.state.IsOn = o.MarksChanges
 	versions := &documentVersions{readerCore: core, readerService: env.Reader, changes: changes}
 	toasts := notifier{
 		shell:          env.Shell,
@@ -124,6 +126,7 @@ func newPageWith(env shell.Env, o display.ReaderOptions) *Page {
 		bookmarks:   bookmarks,
 		palette:     palette,
 		notes:       notes,
+		marks:       marks,
 		follower:    follower,
 		projector:   projector,
 		textActions: textActions,
@@ -243,7 +246,12 @@ func newPageWith(env shell.Env, o display.ReaderOptions) *Page {
 		cancel:           cancel,
 	}
 
-	ink.attach(inkview.Callbacks{OnGesture: annotator.onGesture, OnNote: notes.startNote, PageText: text.pageText})
+	ink.attach(inkview.Callbacks{
+		OnGesture:    annotator.onGesture,
+		OnNote:       notes.startNote,
+		OnMarkTapped: marks.open,
+		PageText:     text.pageText,
+	})
 	palette.toolbarLayout = toolbar.currentLayout
 	notes.isOnTop = func() bool { return env.Shell.TopView() == pane.View(r) }
 	projector.onSent = pageDisplay.updateHighlights

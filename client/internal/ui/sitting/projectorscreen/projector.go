@@ -11,6 +11,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/client/internal/feature/sitting/chair"
 	"phonghop/client/internal/ui/display"
@@ -49,8 +50,11 @@ type Page struct {
 	emblemPNG     []byte
 	emblemImage   image.Image // decoded from emblemPNG, or nil
 	viewport      session.Viewport
-	speakerTime   *widget.Chip
-	voteTime      *widget.Text
+	// passage is the one that is pointed out, and viewportAtPassage the presenter's viewport when it appeared.
+	passage           [][4]float64
+	viewportAtPassage session.Viewport
+	speakerTime       *widget.Chip
+	voteTime          *widget.Text
 	// lastVoteWithShownResult is the most recent vote whose result the projector showed. presentedPageWhenResultShown
 	// is the document page that was being presented at that time. The result is hidden when the presenter moves to
 	// another page.
@@ -199,7 +203,22 @@ func (p *Page) followPresenterViewport() {
 	if p.projectorView.Viewport != nil {
 		part = *p.projectorView.Viewport
 	}
-	if part == p.viewport || p.doc == nil {
+	if p.doc == nil {
+		return
+	}
+
+	passage := p.projectorView.Passage
+	p.pageView.SetHighlights(p.projectorView.Page, display.PassageHighlights(passage))
+	if !slices.Equal(passage, p.passage) {
+		p.passage = passage
+		p.viewportAtPassage = part
+	}
+	if len(passage) > 0 && part == p.viewportAtPassage { // until the presenter scrolls
+		const linesAbove = 60 // points
+		_, h := p.doc.PageSize(p.projectorView.Page)
+		part = session.Viewport{Top: max(passage[0][1]-linesAbove, 0) / float64(h), Height: reader.ProjectorViewportHeight}
+	}
+	if part == p.viewport {
 		return
 	}
 

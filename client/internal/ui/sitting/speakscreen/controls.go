@@ -25,7 +25,7 @@ type FloorControls struct {
 	shell.Env
 	meetingID string
 	floorView speakers.SpeakerQueueView
-	note      *noteView // nil unless the user speaks and has a speaking note
+	aid       *speakingAid
 }
 
 // NewFloorControls creates the controls for a meeting.
@@ -40,7 +40,8 @@ type floorControlsModel struct {
 	CanQueueOtherSpeakers, IsRequestUnsent        bool
 	QueuePosition                                 int
 	Kind                                          floor.Kind
-	SpeakingTurnText, SpeakingNote                string
+	SpeakingTurnText                              string
+	Aid                                           aidModel
 }
 
 // Model loads and returns what the controls show. The other methods use the state of its last call.
@@ -50,9 +51,6 @@ func (s *FloorControls) Model() any {
 	if at := s.floorView.Speaker; s.floorView.IsSpeaking && at.HasTimeLimit() {
 		clock.UpdateAtNext(time.Minute, at.Since.Add(at.Limit))
 	}
-	if s.noteText() == "" {
-		s.note = nil
-	}
 
 	return floorControlsModel{
 		HasRequestToSpeakButton: s.hasRequestToSpeakButton(),
@@ -60,7 +58,7 @@ func (s *FloorControls) Model() any {
 		IsLastSpeakingMinute:    s.floorView.IsSpeaking && s.floorView.Speaker.InLastMinute(clock.Now()),
 		QueuePosition:           s.floorView.QueuePosition,
 		Kind:                    s.floorView.RequestKind,
-		SpeakingNote:            s.noteText(),
+		Aid:                     s.loadAid(),
 		SpeakingTurnText:        s.speakingTurnText(),
 		IsRequestUnsent:         s.floorView.IsRequestUnsent,
 	}
@@ -117,20 +115,26 @@ func (s *FloorControls) speakingTurnText() string {
 	return i18n.T("floor.yours_left", int((at.Remaining(now)+time.Minute-1)/time.Minute))
 }
 
-// Banner returns a banner with a finish button, and the speaking note, during the user's turn to speak, and nil at other times.
+// Banner returns a banner with a finish button, and the points, during the user's turn to speak, and nil at other times.
 func (s *FloorControls) Banner() fyne.CanvasObject {
 	mine := s.speakingTurnText()
 	if mine == "" {
 		return nil
 	}
 
-	banner := widget.NewBanner(widget.BannerNotice, display.JoinWithDots(mine, display.MeetingAndItem("", s.floorView.ItemNumber)),
-		i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, "")) })
-	if s.noteText() == "" {
+	end := s.EndAction()
+	text := display.JoinWithDots(mine, display.MeetingAndItem("", s.floorView.ItemNumber))
+	banner := widget.NewBanner(widget.BannerNotice, text, end.Label, end.Run)
+	if s.aid == nil {
 		return banner
 	}
+	return s.withAid(banner)
+}
 
-	return s.withSpeakingNote(banner)
+// EndAction returns the action that ends the user's turn.
+func (s *FloorControls) EndAction() widget.MenuItem {
+	end := func() { s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, "")) }
+	return widget.MenuItem{Icon: icons.Mic, Label: i18n.T("floor.done"), Run: end}
 }
 
 // Button returns a button that asks to speak or shows the user's queue position. It returns nil if the user cannot ask.

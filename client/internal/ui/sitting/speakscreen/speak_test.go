@@ -136,7 +136,7 @@ func TestReaderShowsTheTurnOnlyOnceTheRequestHasArrived(t *testing.T) {
 	}
 }
 
-func TestSpeakingNoteStaysInViewAndKeepsItsPosition(t *testing.T) {
+func TestPointsStayInViewAndKeepTheirPosition(t *testing.T) {
 	for name, option := range map[string]apptest.Option{"tablet": apptest.Size(1280, 800), "phone": apptest.Phone} {
 		t.Run(name, func(t *testing.T) {
 			apptest.Run(t, func(r *apptest.Room) {
@@ -144,11 +144,12 @@ func TestSpeakingNoteStaysInViewAndKeepsItsPosition(t *testing.T) {
 				const line = "Đề nghị bố trí thêm vốn sửa chữa 12 trạm y tế xã."
 				r.Do(apptest.Chair, meeting.GiveFloor{Item: item, To: apptest.Member, Seconds: 180})
 				w := r.Open(apptest.Member, option)
-				r.Must(w.Controller.Annotations.SetSpeakingNote(apptest.MeetingID, item, strings.Repeat(line+"\n", 20), ""))
+				point := meeting.Point{ID: "p", Text: strings.Repeat(line+"\n", 20)}
+				r.Must(w.Controller.Annotations.SetPoint(apptest.MeetingID, item, point, ""))
 				w.Go(presentedPage)
 
 				isNote := func(e uitest.Element) bool {
-					return e.Kind == "speakscreen.noteView" && strings.Contains(e.Text, "12 trạm")
+					return strings.Contains(e.Text, "12 trạm")
 				}
 				if !slices.ContainsFunc(uitest.VisibleElements(w.Canvas), isNote) {
 					r.T.Fatalf("the note is not in view: %q", w.Texts())
@@ -172,7 +173,7 @@ func TestSpeakingNoteStaysInViewAndKeepsItsPosition(t *testing.T) {
 
 func noteScroll(w *apptest.Window) *widget.Scroll {
 	all := apptest.FindAll[fyne.Widget](w)
-	at := slices.IndexFunc(all, func(o fyne.Widget) bool { return fmt.Sprintf("%T", o) == "*speakscreen.noteView" })
+	at := slices.IndexFunc(all, func(o fyne.Widget) bool { return fmt.Sprintf("%T", o) == "*speakscreen.speakingAid" })
 	return all[at+1].(*widget.Scroll)
 }
 

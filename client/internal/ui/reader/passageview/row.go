@@ -1,4 +1,4 @@
-package notescreen
+package passageview
 
 import (
 	"image/color"
@@ -15,6 +15,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/notesummary"
 )
 
 // Sizes at 100 % scale.
@@ -26,36 +27,45 @@ const (
 	maxPictureZoom           = 1.2 // canvas units per point
 )
 
-// row is a pressable entry. Its label is beside the content, or above it in a narrow list.
-type row struct {
+// Row is a pressable entry. Its label is beside the content, or above it in a narrow list.
+type Row struct {
 	widget.Pressable
-	label    *widget.Text
-	content  fyne.CanvasObject
-	pictured *entry // nil unless the row has a picture
+	label   *widget.Text
+	content fyne.CanvasObject
+	// HasPicture gives the content more width.
+	HasPicture bool
 }
 
-func newRow(label string, content fyne.CanvasObject, onTap func()) *row {
-	r := &row{label: widget.NewText(label, widget.StyleSecondary), content: content}
-	r.OnPress = onTap
-	r.ExtendBaseWidget(r)
+// NewRow creates a row. label may be empty.
+func NewRow(label string, content fyne.CanvasObject, onTap func()) *Row {
+	r := &Row{}
+	r.Init(r, label, content, onTap)
 	return r
 }
 
+// Init is NewRow for a row that is embedded in another widget.
+func (r *Row) Init(outer fyne.Widget, label string, content fyne.CanvasObject, onTap func()) {
+	r.label = widget.NewText(label, widget.StyleSecondary)
+	r.content = content
+	r.OnPress = onTap
+	r.ExtendBaseWidget(outer)
+}
+
 // Describe implements a11y.Describer.
-func (r *row) Describe() a11y.Description {
+func (r *Row) Describe() a11y.Description {
 	d := a11y.Description{Role: a11y.RoleButton}
-	if r.pictured != nil {
+	if r.HasPicture {
 		d.Help = i18n.T("summary.picture")
 	}
 	return d
 }
 
-func (r *row) contentBounds(width float32) (x, y, w, h float32) {
+func (r *Row) contentBounds(width float32) (x, y, w, h float32) {
 	padding := theme.Scaled(rowPadding)
 	x, y = padding, padding
 	switch {
 	case r.label.Text() == "": // an empty label takes no space
-	case width < theme.Scaled(minWidthForLabelBeside), r.pictured != nil && width < theme.Scaled(minWidthForPictureBeside):
+	case width < theme.Scaled(minWidthForLabelBeside), r.HasPicture && width < theme.Scaled(minWidthForPictureBeside):
 		y += r.label.HeightFor(width) + padding/3
 	default:
 		x += theme.Scaled(labelWidth)
@@ -66,13 +76,13 @@ func (r *row) contentBounds(width float32) (x, y, w, h float32) {
 }
 
 // HeightFor implements widget.HeightForWidthProvider.
-func (r *row) HeightFor(width float32) float32 {
+func (r *Row) HeightFor(width float32) float32 {
 	_, y, _, h := r.contentBounds(width)
 	return max(y+h+theme.Scaled(rowPadding), theme.ControlSize())
 }
 
 // CreateRenderer implements fyne.Widget.
-func (r *row) CreateRenderer() fyne.WidgetRenderer {
+func (r *Row) CreateRenderer() fyne.WidgetRenderer {
 	ring := render.NewRect()
 	layout := func(size fyne.Size) {
 		x, y, w, h := r.contentBounds(size.Width)
@@ -90,12 +100,14 @@ func (r *row) CreateRenderer() fyne.WidgetRenderer {
 // picture shows the image of an entry. Its size does not depend on whether the image has loaded.
 type picture struct {
 	fynewidget.BaseWidget
-	entry    *entry
+	entry    notesummary.Entry
+	image    *canvas.Image
 	onLayout func()
 }
 
-func newPicture(e *entry, onLayout func()) *picture {
-	p := &picture{entry: e, onLayout: onLayout}
+// NewPicture returns the frame for the image of an entry. onLayout is called when it gets its place.
+func NewPicture(e notesummary.Entry, image *canvas.Image, onLayout func()) fyne.CanvasObject {
+	p := &picture{entry: e, image: image, onLayout: onLayout}
 	p.ExtendBaseWidget(p)
 	return p
 }
@@ -120,23 +132,25 @@ func (p *picture) CreateRenderer() fyne.WidgetRenderer {
 	layout := func(size fyne.Size) {
 		size = p.sizeFor(max(size.Width-2*pictureInset, 1))
 		frame.Resize(size.AddWidthHeight(2*pictureInset, 2*pictureInset))
-		render.Place(p.entry.picture, pictureInset, pictureInset, size.Width, size.Height)
+		render.Place(p.image, pictureInset, pictureInset, size.Width, size.Height)
 		p.onLayout()
 	}
 
 	refresh := func() { render.StyleRect(frame, theme.PageBackground, theme.SeparatorColor, 1, pictureInset) }
-	return render.NewRenderer(p, layout, func() fyne.Size { return fyne.Size{} }, refresh, frame, p.entry.picture)
+	return render.NewRenderer(p, layout, func() fyne.Size { return fyne.Size{} }, refresh, frame, p.image)
 }
 
 // quote is text with the colour of a highlighter behind each line.
 type quote struct {
 	fynewidget.BaseWidget
 	text   *widget.Text
+	style  widget.Style
 	colour ink.RGB
 }
 
-func newQuote(text string, colour ink.RGB) *quote {
-	q := &quote{text: widget.NewText(text, widget.StyleBody), colour: colour}
+// NewQuote returns highlighted words.
+func NewQuote(text string, colour ink.RGB, style widget.Style) fyne.CanvasObject {
+	q := &quote{text: widget.NewText(text, style), style: style, colour: colour}
 	q.ExtendBaseWidget(q)
 	return q
 }
@@ -159,7 +173,7 @@ func (q *quote) CreateRenderer() fyne.WidgetRenderer {
 		marks.Objects = nil
 		for i, line := range q.text.WrapLines(size.Width) {
 			mark := canvas.NewRectangle(fill)
-			box := widget.StyleBody.Measure(line)
+			box := q.style.Measure(line)
 			render.Place(mark, 0, float32(i)*box.Height, box.Width, box.Height)
 			marks.Objects = append(marks.Objects, mark)
 		}
