@@ -282,7 +282,7 @@ var libraryUsers = map[string]string{
 	"github.com/grandcat/zeroconf":     "shared/discovery",
 	"github.com/miekg/dns":             "shared/discovery",
 	"rsc.io/qr":                        "shared/discovery",
-	"codeberg.org/go-pdf/fpdf":         "server/typeset",
+	"codeberg.org/go-pdf/fpdf":         "server/typeset server/tools/compare",
 	"github.com/pdfcpu/pdfcpu": `server/internal/files/annotate server/internal/files/pdffont server/internal/files/pdfjoin
 		server/internal/files/signature$ server/internal/files/signature/signaturetest server/internal/officialdocs/pades`,
 }

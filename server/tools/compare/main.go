@@ -3,8 +3,10 @@
 //
 //	compare [-pages N] [-images FOLDER] [FILE or FOLDER ...]
 //	compare -changes N [-images FOLDER] WORD FILE or FOLDER ...
+//	compare -marks N WORD FILE or FOLDER ...
 //
-// With -changes, it instead checks the comparison of versions, with N single changes in each file.
+// With -changes, it instead checks the comparison of versions, with N single changes in each file. With -marks, it checks that marks
+// follow their words into N revised versions of each file.
 //
 // Without arguments it uses the sample meeting's documents and the samples directory. It exits with 1 if a file differs
 // for no known reason.
@@ -26,6 +28,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/app/demodata"
+	"phonghop/server/internal/files/ocr"
 	"phonghop/server/internal/files/pdf"
 )
 
@@ -33,18 +36,18 @@ func main() {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
 	}
+	if ocr.IsWorker(os.Args) {
+		os.Exit(ocr.WorkerMain())
+	}
 
-	pages := flag.Int("pages", 3, "number of pages of each PDF file whose images are compared")
-	imageDir := flag.String(
-		"images",
-		"",
-		"folder for side-by-side images of the pages that differ, and for the converted files that differ",
-	)
-
-	changes := flag.Int("changes", -1, "check the comparison of versions, with this many single changes in each Word file")
+	var o options
+	flag.IntVar(&o.maxPages, "pages", 3, "number of pages of each PDF file whose images are compared")
+	flag.StringVar(&o.imageDir, "images", "", "folder for side-by-side images of the pages that differ, and for the converted files that differ")
+	flag.IntVar(&o.changes, "changes", -1, "check the comparison of versions, with this many single changes in each Word file")
+	flag.IntVar(&o.marks, "marks", 0, "check that marks follow their words, with this many revised versions of each Word file")
 
 	flag.Parse()
-	found, err := run(context.Background(), os.Stdout, *pages, *changes, *imageDir, flag.Args())
+	found, err := run(context.Background(), os.Stdout, o, flag.Args())
 	switch {
 	case err != nil:
 		fmt.Fprintln(os.Stderr, "compare:", err)
@@ -54,9 +57,14 @@ func main() {
 	}
 }
 
-// run compares the files and returns how many of them differ for no known reason. changes is negative unless the comparison of
-// versions is checked.
-func run(ctx context.Context, out io.Writer, maxPages, changes int, imageDir string, args []string) (unexplained int, err error) {
+// options holds the flags. changes is negative unless the comparison of versions is checked.
+type options struct {
+	maxPages, changes, marks int
+	imageDir                 string
+}
+
+// run compares the files and returns how many of them differ for no known reason.
+func run(ctx context.Context, out io.Writer, o options, args []string) (unexplained int, err error) {
 	dir, err := os.MkdirTemp("", "compare")
 	if err != nil {
 		return 0, err
@@ -74,8 +82,8 @@ func run(ctx context.Context, out io.Writer, maxPages, changes int, imageDir str
 		return 0, err
 	}
 
-	if imageDir != "" {
-		if err := os.MkdirAll(imageDir, 0o750); err != nil {
+	if o.imageDir != "" {
+		if err := os.MkdirAll(o.imageDir, 0o750); err != nil {
 			return 0, err
 		}
 	}
@@ -93,10 +101,14 @@ func run(ctx context.Context, out io.Writer, maxPages, changes int, imageDir str
 	}
 	defer func() { err = errors.Join(err, uploader.close()) }()
 
-	if changes >= 0 {
-		random := rand.New(rand.NewPCG(1, 1)) //nolint:gosec // the same changes in each run
-		trial := changeTrial{uploader: uploader, out: out, dir: dir, keepDir: imageDir, random: random}
-		return trial.run(ctx, files, changes)
+	random := rand.New(rand.NewPCG(1, 1)) //nolint:gosec // the same changes in each run
+	switch {
+	case o.marks > 0:
+		trial := markTrial{uploader: uploader, out: out, random: random}
+		return trial.run(ctx, files, o.marks)
+	case o.changes >= 0:
+		trial := changeTrial{uploader: uploader, out: out, dir: dir, keepDir: o.imageDir, random: random}
+		return trial.run(ctx, files, o.changes)
 	}
 
 	c := comparison{
@@ -104,8 +116,8 @@ func run(ctx context.Context, out io.Writer, maxPages, changes int, imageDir str
 		ourRenderer:     pool,
 		popplerRenderer: poppler{dir: dir},
 		dir:             dir,
-		maxPagesPerFile: maxPages,
-		outputDir:       imageDir,
+		maxPagesPerFile: o.maxPages,
+		outputDir:       o.imageDir,
 		report:          newReport(out),
 	}
 

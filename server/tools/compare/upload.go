@@ -10,6 +10,7 @@ import (
 
 	"phonghop/server/internal/files/convert/office"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/files/ocr"
 	"phonghop/server/internal/files/pdf"
 	"phonghop/server/internal/files/sandbox"
 	"phonghop/server/internal/store/blob"
@@ -34,6 +35,12 @@ func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
 	officeDir := filepath.Join(dir, "office")
 	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
 
+	recognizer, err := ocr.Open(filepath.Join(dir, "ocr"), sandbox.Optional, log)
+	if err != nil {
+		return nil, err
+	}
+	recognizer.UseNormalPriority()
+
 	converter, err := office.Open(officeDir, pool, sandbox.Optional, log)
 	if err != nil {
 		return nil, err
@@ -50,6 +57,7 @@ func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
 		Blobs:          blobs,
 		Renderer:       pool,
 		Converter:      converter,
+		Recognizer:     recognizer, // only markTrial runs its job
 		CacheDir:       filepath.Join(dir, "images"),
 		PrerenderPages: -1,
 	})
