@@ -5,6 +5,7 @@
 #
 # BROTLI sets the compression level: 11 (default) for releases, 5 for fast test builds.
 # INTO sets another output directory. Files that have not changed are not compressed again.
+# OVERLAY names a file for go build -overlay.
 set -eu
 version=${1:-$("$(dirname "$0")/version.sh")}
 cd "$(dirname "$0")/.."
@@ -38,7 +39,7 @@ own_files='{{if and .Module (eq .Module.Path "phonghop")}}{{range .GoFiles}}{{$.
 GOOS=js GOARCH=wasm $go list -deps -tags "$tags,no_desk" -f "$own_files" ./client >"$work/files"
 $go run ./packaging/browser/texts "$work" <"$work/files"
 build phonghop.wasm ,no_desk "$work/overlay.json"
-build phonghop-desk.wasm '' ''
+build phonghop-desk.wasm '' "${OVERLAY:-}"
 
 # Browsers get the build of pdfium that the server uses. go.sum pins it.
 $go mod download github.com/klippa-app/go-pdfium

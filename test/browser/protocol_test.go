@@ -39,7 +39,7 @@ func (s buildOverlay) buildWebClient(t *testing.T) (dir string) {
 	t.Helper()
 	dir = t.TempDir()
 	cmd := exec.Command("sh", filepath.Join("..", "..", "packaging", "browser.sh"), "later")
-	cmd.Env = append(os.Environ(), "BROTLI=1", "INTO="+dir, "GOFLAGS="+os.Getenv("GOFLAGS")+" "+s.writeFileAndReturnFlag(t))
+	cmd.Env = append(os.Environ(), "BROTLI=1", "INTO="+dir, "OVERLAY="+strings.TrimPrefix(s.writeFileAndReturnFlag(t), "-overlay="))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("build the newer client: %v\n%s", err, out)
 	}

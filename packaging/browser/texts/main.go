@@ -3,7 +3,8 @@
 //
 //	texts DIR < the paths of the Go files, one on each line
 //
-// It runs in the repository's root. It also writes DIR/overlay.json, for go build -overlay.
+// It runs in the repository's root. It also writes DIR/overlay.json, for go build -overlay. That includes the overlay file which the
+// environment variable OVERLAY names, because the go command takes only one.
 package main
 
 import (
@@ -56,7 +57,11 @@ func run(args []string, paths io.Reader) error {
 		}
 	}
 
-	replace := map[string]string{}
+	replace, err := readOverlay(os.Getenv("OVERLAY"))
+	if err != nil {
+		return err
+	}
+
 	for _, name := range []string{"vi.json", "en.json"} {
 		original := filepath.Join("assets", "translations", name)
 		replace[original] = filepath.Join(args[0], name)
@@ -65,6 +70,21 @@ func run(args []string, paths io.Reader) error {
 		}
 	}
 	return writeJSON(filepath.Join(args[0], "overlay.json"), map[string]any{"Replace": replace})
+}
+
+// readOverlay returns the replacements of an overlay file, or none if path is "".
+func readOverlay(path string) (map[string]string, error) {
+	overlay := struct{ Replace map[string]string }{map[string]string{}}
+	if path == "" {
+		return overlay.Replace, nil
+	}
+
+	data, err := os.ReadFile(path) //nolint:gosec // the build names the file
+	if err != nil {
+		return nil, err
+	}
+	err = json.Unmarshal(data, &overlay)
+	return overlay.Replace, err
 }
 
 func filter(from, to string, literals map[string]bool) error {
