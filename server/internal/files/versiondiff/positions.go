@@ -36,7 +36,7 @@ func MapPositions(oldVersion, newVersion Layout) reanchor.Map {
 	m.match()
 	m.dropLostParagraphs()
 	m.matchMovedParagraphs()
-	m.doubtParagraphsWithExactCopies()
+	m.doubtPairsWithRivals()
 	m.findRespelledWords()
 	m.matchScannedPages()
 
@@ -180,9 +180,7 @@ func (m *mapper) match() {
 	}
 
 	for _, h := range doubts {
-		for i := h.a0; i < h.a1; i++ {
-			m.fates[i].isDoubtful = true
-		}
+		m.doubt(h.a0, h.a1)
 	}
 }
 
@@ -332,42 +330,6 @@ func (m *mapper) matchParagraphs(a, b unit) {
 	for _, h := range hunks {
 		h = hunk{a0: a.from + h.a0, a1: a.from + h.a1, b0: b.from + h.b0, b1: b.from + h.b1}
 		m.addEdit(h, m.kindOf(h))
-	}
-}
-
-// doubtParagraphsWithExactCopies doubts the pair of an edited paragraph if the old words around an edit are elsewhere, and most of those
-// have no pair.
-func (m *mapper) doubtParagraphsWithExactCopies() {
-	const (
-		contextWords  = 8    // on each side of an edit
-		maxCandidates = 1000 // places of the first word that are tried
-	)
-	isMatched := m.matchedNewWords()
-	places := map[string][]int{}
-	for j, w := range m.newer {
-		if len(places[w.Text]) < maxCandidates {
-			places[w.Text] = append(places[w.Text], j)
-		}
-	}
-
-	hasCopy := func(words []word) bool {
-		return slices.ContainsFunc(places[words[0].Text], func(from int) bool {
-			to := min(from+len(words), len(m.newer))
-			return slices.EqualFunc(words, m.newer[from:to], func(a, b word) bool { return a.Text == b.Text }) &&
-				2*len(slices.DeleteFunc(slices.Clone(isMatched[from:to]), func(is bool) bool { return is })) > len(words)
-		})
-	}
-
-	for _, p := range paragraphsOf(m.older) {
-		isDoubtful := false
-		for i := p.from; i < p.to && !isDoubtful; i++ {
-			startsEdit := m.fates[i].edit >= 0 && (i == p.from || m.fates[i-1].edit != m.fates[i].edit)
-			words := m.older[max(i-contextWords, p.from):min(i+contextWords+1, p.to)]
-			isDoubtful = startsEdit && len(words) > 2 && hasCopy(words)
-		}
-		for i := p.from; i < p.to && isDoubtful; i++ {
-			m.fates[i].isDoubtful = true
-		}
 	}
 }
 

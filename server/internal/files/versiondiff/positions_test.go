@@ -82,6 +82,22 @@ func TestHighlightFollowsItsWords(t *testing.T) { // [W10]
 	}
 }
 
+// A form has a date above each signature. The chair's signature and one column of the other are removed.
+func TestHighlightOfARemovedDateDoesNotSilentlyMoveToAnother(t *testing.T) { // [W10]
+	const (
+		subject = "Kính trình Chủ tịch xem xét việc đổi tên hội.\n"
+		date    = "Ngày tháng 8 năm 2025"
+	)
+	older := pagesOf(subject + "Chuyên viên\t\tLãnh đạo phòng Nội chính\t\t" + date + "\nÝ kiến chỉ đạo.\n" + date)
+	newer := pagesOf(subject + "\t\t\t\t" + date)
+
+	lines := older[0].Lines
+	placed := reanchor.Place(highlightOn(1, lines[len(lines)-1].Words.Box()), 2, mapTexts(older, newer))
+	if len(placed.Strokes) > 0 && len(placed.Warnings) == 0 {
+		t.Errorf("the highlight lies on the other date without a warning: %+v", placed)
+	}
+}
+
 func TestScannedPageDoesNotHideAChangedAccentElsewhere(t *testing.T) { // [W10]
 	older := pagesOf("Xã được bán đất công.")
 	newer := pagesOf("Xã được bàn đất công.\fNơi nhận")

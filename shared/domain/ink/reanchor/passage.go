@@ -252,31 +252,44 @@ func (x *index) offsetBeside(run int) (out offset) {
 	return out
 }
 
-// movesWithRow reports whether the other cells on the line of a run move about as far as it does.
-func (x *index) movesWithRow(run int) bool {
-	first := x.Runs[run]
-	by := x.offsetBeside(run)
-	for _, i := range x.runsByPage[first.Page] {
-		r := x.Runs[i]
-		if i == run || r.Edit != 0 || !r.Box.IsLevelWith(first.Box, pagetext.SameRow) || (i > 0 && x.Runs[i-1].isContinuedBy(r.Line)) {
+// runsBeside returns a run, and then the others of its page that are level with it or whose middles are between two heights.
+func (x *index) runsBeside(first int, top, bottom float64) []int {
+	out := []int{first}
+	for _, i := range x.runsByPage[x.Runs[first].Page] {
+		b := x.Runs[i].Box
+		isBetween := b.Middle() >= top && b.Middle() <= bottom
+		if i != first && (isBetween || b.IsLevelWith(x.Runs[first].Box, pagetext.SameRow)) {
+			out = append(out, i)
+		}
+	}
+	return out
+}
+
+// moveTogether reports whether the cells and paragraphs of some runs move about as far as the first run. Within a cell or a paragraph,
+// words may move to other lines.
+func (x *index) moveTogether(runs []int) bool {
+	const maxSpread = 30 // points; less than two lines
+	first := x.Runs[runs[0]]
+	by := x.offsetBeside(runs[0])
+	for _, run := range runs[1:] {
+		r := x.Runs[run]
+		continuesLine := run > 0 && x.Runs[run-1].isContinuedBy(r.Line)
+
+		var tolerance float64
+		switch {
+		case r.Box.IsLevelWith(first.Box, pagetext.SameRow) && !continuesLine:
+			tolerance = r.Box.Height() / 2
+		case r.Paragraph != first.Paragraph:
+			tolerance = maxSpread
+		default:
 			continue
 		}
-		if o := x.offsetOf(part{i, r.Box}); o.page != by.page || math.Abs(o.y-by.y) > r.Box.Height()/2 {
+
+		if o := x.offsetBeside(run); o.page != 0 && (o.page != by.page || math.Abs(o.y-by.y) > tolerance) {
 			return false
 		}
 	}
 	return true
-}
-
-// hasParted reports whether other text has come between the paragraphs of some runs, or they are now on different pages.
-func (x *index) hasParted(runs []int) bool {
-	const maxSpread = 30 // points; less than two lines
-	first := x.offsetBeside(runs[0])
-	return slices.ContainsFunc(runs, func(run int) bool {
-		o := x.offsetBeside(run)
-		isOther := x.Runs[run].Paragraph != x.Runs[runs[0]].Paragraph
-		return isOther && o.page != 0 && (o.page != first.page || math.Abs(o.y-first.y) > maxSpread)
-	})
 }
 
 // maxSlip is how far an end of a stroke may be from its word, in points. It is less than half of a short word.

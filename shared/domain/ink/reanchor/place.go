@@ -29,7 +29,7 @@ type Placement struct {
 	Lost int
 }
 
-// Warning says why a mark that has followed may not mean what it did. It has Changes, or one of its flags is set.
+// Warning describes a placed mark whose words have changed, are doubtful or have shifted. It has Changes, or one of its flags is set.
 type Warning struct {
 	// IDs are the strokes of the mark, and Version is the one on which they were made.
 	IDs     []string
@@ -291,19 +291,12 @@ func (p *placer) weightOf(part part) float64 {
 	return part.box.Width()
 }
 
-// placeBeside moves a group with the line beside its first line. It means the paragraphs from there down to the height bottom.
+// placeBeside moves a group with the line beside its first line. It means the paragraphs and cells from there down to the height bottom.
 func (p *placer) placeBeside(g group, paper ink.Paper, bottom float64) {
 	page := g.marks[0].Page
 	first, ok := p.m.nearestRun(page, min(g.box.MinY+firstLineMiddle, (g.box.MinY+g.box.MaxY)/2))
 	if !ok {
 		return
-	}
-
-	runs := []int{first}
-	for _, i := range p.m.runsByPage[page] {
-		if y := p.m.Runs[i].Box.Middle(); y >= g.box.MinY && y <= bottom {
-			runs = append(runs, i)
-		}
 	}
 
 	wanted := p.m.offsetBeside(first)
@@ -316,9 +309,10 @@ func (p *placer) placeBeside(g group, paper ink.Paper, bottom float64) {
 		return
 	}
 
+	runs := p.m.runsBeside(first, g.box.MinY, bottom)
 	coversWords := g.marks[0].Tool != ink.Note && !p.m.keepsWords(g.box, nil, by)
 	words := p.m.follow(p.m.paragraphsOf(runs...), SameWords, OtherNumber)
-	isShifted := coversWords || math.Abs(by.y-wanted.y) > firstLineMiddle || !p.m.movesWithRow(first) || p.m.hasParted(runs)
+	isShifted := coversWords || math.Abs(by.y-wanted.y) > firstLineMiddle || !p.m.moveTogether(runs)
 	p.warn(g.marks, by.page, shifted(g.box, by.x, by.y), words, isShifted)
 }
 

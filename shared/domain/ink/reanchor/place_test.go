@@ -77,6 +77,39 @@ func TestMarginFollowsTheLineBesideIt(t *testing.T) { // [W10a]
 	}
 }
 
+func TestNoteBesideTwoCellsIsWarnedAboutEither(t *testing.T) { // [W10a]
+	cell := func(x, y float64) reanchor.Line {
+		return reanchor.Line{Page: 1, Box: pagetext.Box{x, y, x + 150, y + 14}}
+	}
+	left := reanchor.Run{Line: cell(72, 100), Paragraph: 1, Target: cell(72, 100)}
+	sizes := [][2]float64{{595, 842}}
+	note := boxStroke(ink.Note, 1, 603, 97, 180, 40)
+	note.ID = "note"
+
+	for name, c := range map[string]struct {
+		right    reanchor.Run
+		warnings int
+	}{
+		"both stay":             {reanchor.Run{Target: cell(320, 100)}, 0},
+		"the right one moves":   {reanchor.Run{Target: cell(320, 84)}, 1},
+		"the right one changes": {reanchor.Run{Edit: 1}, 1},
+		"the right one is gone": {reanchor.Run{Edit: 2}, 1},
+	} {
+		c.right.Line = cell(320, 100)
+		c.right.Paragraph = 2
+		m := reanchor.Map{
+			Pages:       []int{1},
+			Runs:        []reanchor.Run{left, c.right},
+			Edits:       []reanchor.Edit{{New: []reanchor.Line{cell(320, 100)}}, {}},
+			Sizes:       sizes,
+			TargetSizes: sizes,
+		}
+		if got := reanchor.Place([]ink.Stroke{note}, 2, map[int]reanchor.Map{1: m}).Warnings; len(got) != c.warnings {
+			t.Errorf("%s: warnings %+v, want %d", name, got, c.warnings)
+		}
+	}
+}
+
 func TestBlankPagesFollowTheirPage(t *testing.T) { // [W10a]
 	m := reanchor.Map{
 		Pages:       []int{2, 2, 0, 1},

@@ -41,7 +41,7 @@ type Run struct {
 	Target Line `json:"target,omitzero"`
 	// Edit is the number, from 1, of the element of Map.Edits that has replaced the words.
 	Edit int `json:"edit,omitempty"`
-	// IsDoubtful means that another paragraph fits about as well, that a value is in another column, or that a scan is illegible there.
+	// IsDoubtful means that another passage fits about as well, that a value is in another column, or that a scan is illegible there.
 	IsDoubtful bool `json:"is_doubtful,omitempty"`
 }
 
