@@ -124,7 +124,7 @@ type SideBySide struct {
 // Notes is the user's notes in a meeting.
 type Notes struct{ Meeting string }
 
-// Points is the list of what the user plans to say on an item.
+// Points is the list of the user's speaking points on an agenda item.
 type Points struct {
 	Meeting string
 	Item    meeting.ItemID

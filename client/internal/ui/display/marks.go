@@ -18,7 +18,7 @@ type markWarning struct {
 	text  string
 }
 
-// MarkWarning returns the text that says why a mark may not mean what it did.
+// MarkWarning returns the label of a mark whose words have changed, are doubtful or have shifted in a new version.
 func MarkWarning(w annotations.MarkWarning) fyne.CanvasObject { return newMarkWarning(w) }
 
 func newMarkWarning(w annotations.MarkWarning) *markWarning {

@@ -16,7 +16,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// PointsView is what the user plans to say on an agenda item.
+// PointsView holds the user's speaking points on an agenda item, in their order (SPEC [W9a]).
 type PointsView struct {
 	// IsOffered is true if there are points, or the user may still speak.
 	IsOffered bool
