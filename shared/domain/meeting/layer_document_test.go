@@ -32,3 +32,22 @@ func TestEarlierDraftIsWithheldOnceOneOfItsItemsIsRestricted(t *testing.T) { // 
 	expect(delegate, false)
 	expect(secretary, true)
 }
+
+func TestMemberGetsOnlyTheDraftsThatWereSentForComments(t *testing.T) { // [W7]
+	w := newClosedMeeting(t)
+	forChair := submitCommand(minutesRef, 1)
+	forComments := forChair
+	forComments.File = fakeFile("2", 100)
+	forComments.TextDigest = fakeHash("e")
+	forComments.Until = commentDeadline
+	w.mustDoTrusted(t, secretary, forChair)
+	w.mustDoTrusted(t, secretary, forComments)
+
+	for who, versions := range map[meeting.PersonID]int{delegate: 1, secretary: 2} {
+		id := meeting.LayerID{Item: minutesRef.RouteItem(), Document: meeting.DocumentID(forComments.File.Hash)}
+		_, isFound := w.state.FindOfficialFile(who, "", forChair.File.Hash)
+		if d := w.state.DocumentOfLayer(who, id); len(d.Versions) != versions || isFound != (versions == 2) {
+			t.Errorf("%s finds the first draft: %t, and has the versions %+v", who, isFound, d.Versions)
+		}
+	}
+}

@@ -50,9 +50,9 @@ func showMark(w *apptest.Window, version int, y float64) {
 	w.Go(route.MarkedArea{Meeting: apptest.MeetingID, At: apptest.ProposalPage(version, 2), Box: box})
 }
 
+// tapMark taps with a finger that drifts off the mark before it lifts.
 func tapMark(w *apptest.Window, y float32) {
-	at := fyne.NewPos(150, y+8)
-	w.DragFinger(apptest.FindAll[*pageview.PageView](w)[0], at, at)
+	w.DragFinger(apptest.FindAll[*pageview.PageView](w)[0], fyne.NewPos(150, y+14), fyne.NewPos(156, y+23))
 }
 
 func TestChangedMarkShowsItsChangeAndBecomesAPoint(t *testing.T) { // [W9a] [W10] [W12]
