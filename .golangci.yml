@@ -3,7 +3,7 @@
 version: "2"
 
 run:
-  timeout: 70m # allows for low-priority runs on a busy machine
+  timeout: 150m # allows for low-priority runs on a busy machine
 
 linters:
   default: none

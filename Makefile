@@ -158,7 +158,7 @@ gallery: build-packages ## save the components of the UI kit, in their states an
 	SCREENSHOT_DIR='$(abspath $(BIN))/gallery' $(PATCHED) test -vet=off -count=1 -run '^TestGallery' ./client/internal/ui/kit/widget
 
 .PHONY: test-all
-test-all: ### run every check (about 100 minutes on two cores; needs root)
+test-all: ### run every check (about three hours on two cores; needs root)
 	.ci/run all
 
 # These CPU-bound dependencies run up to 50 times slower under the race detector, so they are not instrumented; their callers are.
@@ -187,7 +187,7 @@ window-test: build-packages ## end-to-end tests in real windows, with keyboard a
 # CI runs this at the lowest priority, so the test gets the same timeout as the linters in .golangci.yml.
 .PHONY: lint
 lint: build-packages $(GOLANGCI) ### check formatting, import rules and linter findings
-	$(PATCHED) test -vet=off -timeout 70m ./test/conventions
+	$(PATCHED) test -vet=off -timeout 150m ./test/conventions
 	GOFLAGS="$$($(PATCHED) env GOFLAGS)" GOWORK="$$($(PATCHED) env GOWORK)" $(GOLANGCI) run ./...
 
 .PHONY: lint-workflows
