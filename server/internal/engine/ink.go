@@ -131,10 +131,7 @@ func (a *MeetingActor) flushLiveStrokes() {
 // handleLaser records the presenter's laser pointer on the presented page.
 func (req *presenceRequest) handleLaser(actor *MeetingActor, i *itemPresence) {
 	b := req.body
-	c := actor.state.Contents[req.name.Item]
-
-	page := meeting.PageRef{Document: meeting.DocumentID(b.Document), Version: b.Version, Page: b.Page}
-	if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) {
+	if !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) || !req.isOnPresentedPage(actor) {
 		return
 	}
 

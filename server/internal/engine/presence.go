@@ -133,12 +133,7 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 			actor.presence.armTimer()
 		}
 	case protocol.PresenceKindPresenterViewport:
-		c := actor.state.Contents[req.name.Item]
-		page := meeting.PageRef{Document: meeting.DocumentID(req.body.Document), Version: req.body.Version, Page: req.body.Page}
-		if c.Presenter != meeting.PersonID(req.subscriber.Person()) ||
-			page != c.Shown ||
-			!isFraction(req.body.ViewportTop) ||
-			!isFraction(req.body.ViewportHeight) {
+		if !isFraction(req.body.ViewportTop) || !isFraction(req.body.ViewportHeight) || !req.isOnPresentedPage(actor) {
 			return
 		}
 
@@ -154,6 +149,21 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 		i.viewportChanged = true
 		actor.presence.armTimer()
 	}
+}
+
+// isOnPresentedPage reports whether the sender presents the page of the update. It may commit the pending batch, because that can hold
+// the page turn that the sender made just before.
+func (req *presenceRequest) isOnPresentedPage(actor *MeetingActor) bool {
+	page := meeting.PageRef{Document: meeting.DocumentID(req.body.Document), Version: req.body.Version, Page: req.body.Page}
+	isPresented := func() bool {
+		c := actor.state.Contents[req.name.Item]
+		return c.Presenter == meeting.PersonID(req.subscriber.Person()) && c.Shown == page
+	}
+
+	if !isPresented() {
+		actor.commit()
+	}
+	return isPresented()
 }
 
 func isFraction(x float64) bool { return !math.IsNaN(x) && x >= 0 && x <= 1 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"math"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"phonghop/shared/domain/meeting"
@@ -192,4 +193,25 @@ func TestPresenceIsSentOnlyToItemAudience(t *testing.T) { // [N2]
 			[]protocol.Presence(nil),
 		)
 	})
+}
+
+// A device sends its viewport right after turning the page, so a busy server takes both in one batch.
+func TestPresenceFollowsAPageTurnOfTheSameBatch(t *testing.T) { // [N7]
+	for _, kind := range []string{protocol.PresenceKindPresenterViewport, protocol.PresenceKindLaserPointer} {
+		withFixture(t, func(t *testing.T, fx *fixture) {
+			fx.openSitting()
+			head := fx.newSubscriberTo("head", "item/m1/i1")
+			member := fx.newSubscriberTo("member", "item/m1/i1")
+
+			release := fx.log.blockAppends()
+			fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
+			synctest.Wait()
+			fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(3))
+			fx.sendPresence(head, "item/m1/i1", protocol.Presence{Kind: kind, Document: "d1", Version: 1, Page: 3})
+			release()
+			time.Sleep(time.Second)
+
+			assertEqual(t, kind, takePresence(t, member, kind), []protocol.Presence{{Kind: kind, Document: "d1", Version: 1, Page: 3}})
+		})
+	}
 }
